@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -55,18 +56,18 @@ func withLocalResume(cmd *cobra.Command) *cobra.Command {
 	checkNames, onCluster := cmd.Args, cmd.RunE
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		if *dir == "" && !slices.ContainsFunc(args, func(arg string) bool { return meansFolder(cmd, arg) }) {
-			if err := refuseFlags(cmd, "is for the folder of a run, not for an experiment of a cluster", trainFlags...); err != nil {
+			if err := console.RefuseFlags(cmd, "is for the folder of a run, not for an experiment of a cluster", trainFlags...); err != nil {
 				return err
 			}
 			return checkNames(cmd, args)
 		}
 		if len(args) > 1 || len(args) == 1 && *dir != "" {
-			return usageErrorf("%s: want one folder, since runs are resumed one at a time: %s", strings.Join(args, ", "), cmd.UseLine())
+			return console.UsageErrorf("%s: want one folder, since runs are resumed one at a time: %s", strings.Join(args, ", "), cmd.UseLine())
 		}
 		if len(args) == 1 {
 			*dir = args[0]
 		}
-		return refuseFlags(cmd, "is for experiments of a cluster, not for the folder of a run", clusterOnly...)
+		return console.RefuseFlags(cmd, "is for experiments of a cluster, not for the folder of a run", clusterOnly...)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if *dir == "" {
@@ -82,8 +83,8 @@ func resumeFolder(cmd, train *cobra.Command, dir string) error {
 	if !isRunFolder(dir) {
 		return fmt.Errorf("%s: %w: want the --out of `coordinator train`; a sampling continues with `coordinator sample --resume`", dir, runs.ErrNoRun)
 	}
-	if info, err := runlog.ReadRunInfo(dir); err == nil && info.Replicas > 1 && !changed(cmd, "replicas") {
-		_ = printf(cmd.ErrOrStderr(), "note: the run had %d replicas, and continues on one unless you give --replicas\n", info.Replicas)
+	if info, err := runlog.ReadRunInfo(dir); err == nil && info.Replicas > 1 && !console.Changed(cmd, "replicas") {
+		_ = console.Printf(cmd.ErrOrStderr(), "note: the run had %d replicas, and continues on one unless you give --replicas\n", info.Replicas)
 	}
 	train.SetContext(cmd.Context())
 	train.SetOut(cmd.OutOrStdout())
@@ -134,7 +135,7 @@ func pointToLocalEquivalents(root *cobra.Command) {
 			if folder == "" {
 				return checkNames(cmd, args)
 			}
-			return usageErrorf("%s: %s is for experiments of a cluster; for the folder of a run, %s", folder, cmd.Name(), strings.ReplaceAll(advice, "DIR", folder))
+			return console.UsageErrorf("%s: %s is for experiments of a cluster; for the folder of a run, %s", folder, cmd.Name(), strings.ReplaceAll(advice, "DIR", folder))
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
@@ -32,7 +33,7 @@ type productFlags struct {
 	anyUnits bool
 }
 
-func (p *productFlags) add(cmd call) {
+func (p *productFlags) add(cmd console.Call) {
 	f := cmd.Flags()
 	f.StringArrayVar(&p.times, "times", nil, "multiply the density by that of another run or model file, `PATH[^WEIGHT]`, such as runs/b or runs/c^-0.5; may be given several times")
 	f.Float64Var(&p.weight, "weight", 1, "power of the first model's density in a product")
@@ -44,13 +45,13 @@ func (p *productFlags) asked() bool { return len(p.times) > 0 || p.weight != 1 }
 
 func (p *productFlags) check() error {
 	if p.anyUnits && len(p.times) == 0 {
-		return flagErrorf("--any-units", "is about a product, use --times with it")
+		return console.FlagErrorf("--any-units", "is about a product, use --times with it")
 	}
 	return nil
 }
 
 // read returns the product of the flags, whose first factor is the model.
-func (p *productFlags) read(cmd call, m *query.Model) (query.Product, error) {
+func (p *productFlags) read(cmd console.Call, m *query.Model) (query.Product, error) {
 	product := query.Product{Weight: &p.weight}
 	if len(p.times) == 0 {
 		return product, nil
@@ -63,7 +64,7 @@ func (p *productFlags) read(cmd call, m *query.Model) (query.Product, error) {
 		f := query.Factor{Weight: 1, AnyUnits: p.anyUnits}
 		if at := strings.LastIndex(path, "^"); at >= 0 && !exists(path) {
 			if f.Weight, err = strconv.ParseFloat(path[at+1:], 64); err != nil {
-				return product, flagErrorf("--times", "%q, want a number after ^, such as %s^0.5", path, path[:at])
+				return product, console.FlagErrorf("--times", "%q, want a number after ^, such as %s^0.5", path, path[:at])
 			}
 			path = path[:at]
 		}
@@ -81,8 +82,8 @@ func exists(path string) bool {
 }
 
 // readFactor reads a run, or a model file for the kind of states that the first model has.
-func readFactor(cmd call, path string, first *ask.Model) (_ *ask.Model, err error) {
-	if isFolder(path) {
+func readFactor(cmd console.Call, path string, first *ask.Model) (_ *ask.Model, err error) {
+	if console.IsFolder(path) {
 		run, err := runs.OpenRun(cmd.Context(), path, runs.OpenOptions{Kind: backend.Go, WithoutRows: true}) // only its weights are read
 		if err != nil {
 			return nil, err
@@ -104,7 +105,7 @@ type source struct {
 }
 
 // openRunSource opens a run for questions, or returns that of the session.
-func openRunSource(cmd call, dir string, b backendFlags) (*source, error) {
+func openRunSource(cmd console.Call, dir string, b backendFlags) (*source, error) {
 	if k := keptFor(cmd); k != nil {
 		return &source{k.asked, func() error { return nil }}, nil
 	}
@@ -121,7 +122,7 @@ func openRunSource(cmd call, dir string, b backendFlags) (*source, error) {
 }
 
 // openBlendSource is openRunSource for the model that model.blend asks for, if that key is among the overrides.
-func openBlendSource(cmd call, dir string, b backendFlags, sets []string) (*source, error) {
+func openBlendSource(cmd console.Call, dir string, b backendFlags, sets []string) (*source, error) {
 	s, err := openRunSource(cmd, dir, b)
 	if err != nil {
 		return nil, err
@@ -134,7 +135,7 @@ func openBlendSource(cmd call, dir string, b backendFlags, sets []string) (*sour
 
 // openSource opens the model that exactly one of dir and the flags names. dim is that of the points, for a model that leaves it open; else 0.
 // Keys of the sampler in --set are left to the caller.
-func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (*source, error) {
+func openSource(cmd console.Call, dir string, e *energyFlags, b backendFlags, dim int) (*source, error) {
 	options, _, err := e.overrides(cmd)
 	if err != nil {
 		return nil, err
@@ -144,7 +145,7 @@ func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (
 	switch {
 	case dir != "":
 		if delete(options, model.BlendKey); len(options) > 0 || e.dim != 0 {
-			return nil, flagErrorf("--set, --dim", "work only with --energy and --model; a run has its own model")
+			return nil, console.FlagErrorf("--set, --dim", "work only with --energy and --model; a run has its own model")
 		}
 		b.withoutRows = true
 		s, err := openBlendSource(cmd, dir, b, e.sets)
@@ -155,7 +156,7 @@ func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (
 	case e.model != "":
 		file, err = readModel(cmd, e.model, sampling.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: options}, dim)
 	case b.params != "":
-		return nil, flagErrorf("--params", "works only with --run and --model; an analytic energy has no weights")
+		return nil, console.FlagErrorf("--params", "works only with --run and --model; an analytic energy has no weights")
 	default:
 		analytic, err = analyticEnergy(cmd, e.name, cmp.Or(e.dim, dim), options)
 	}
@@ -180,15 +181,15 @@ func openSource(cmd call, dir string, e *energyFlags, b backendFlags, dim int) (
 
 // openWithPoints opens a model and reads every row of a file for it. gaps is that of [datasets.View]. Nothing is sampled with the flags of
 // a sampler, so --set must have none.
-func openWithPoints(cmd call, dir string, e *energyFlags, b backendFlags, path string, readings []string, gaps string) (s *source, points *datasets.Dataset, err error) {
+func openWithPoints(cmd console.Call, dir string, e *energyFlags, b backendFlags, path string, readings []string, gaps string) (s *source, points *datasets.Dataset, err error) {
 	if at := slices.IndexFunc(e.sets, func(set string) bool { return strings.HasPrefix(set, "sampler.") }); at >= 0 && dir == "" {
 		want := "states or values"
 		if e.model == "" {
 			want = "a parameter of the energy"
 		}
-		return nil, nil, flagErrorf("--set", "%s: nothing is sampled, want %s", e.sets[at], want)
+		return nil, nil, console.FlagErrorf("--set", "%s: nothing is sampled, want %s", e.sets[at], want)
 	} else if at >= 0 {
-		return nil, nil, flagErrorf("--set, --dim", "work only with --energy and --model; a run has its own model")
+		return nil, nil, console.FlagErrorf("--set, --dim", "work only with --energy and --model; a run has its own model")
 	}
 	if dir == "" {
 		points, err = readPoints(cmd, path, readings, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
@@ -221,7 +222,7 @@ func writeRecords(path string, header []string, records [][]string, separator ru
 // writeRecordsKeeping is writeRecords that does not escape the cells in verbatim.
 func writeRecordsKeeping(path string, header []string, records [][]string, separator rune, verbatim map[string]bool) error {
 	return files.StreamAtomic(path, 0o666, func(w io.Writer) error {
-		if formatOf(path) == "parquet" {
+		if console.FormatOf(path) == "parquet" {
 			return datasets.WriteParquet(w, header, textColumns(records), slices.Values(records))
 		}
 		out := csv.NewWriter(w)

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -11,8 +10,10 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
 func newBackendCommand() *cobra.Command {
@@ -72,18 +73,12 @@ func describePlugins(explicit string) []pluginInfo {
 	return plugins
 }
 
-func writeJSON(w io.Writer, v any) error {
-	enc := json.NewEncoder(w)
-	enc.SetIndent("", "  ")
-	return enc.Encode(v)
-}
-
 func newBackendListCommand() *cobra.Command {
 	var output string
 	cmd := &cobra.Command{
 		Use:   "list",
 		Short: "Show the XLA plugins found and those that can be installed",
-		Args:  noArgs,
+		Args:  console.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			list := struct {
 				Plugins  []pluginInfo `json:"plugins"`
@@ -96,26 +91,26 @@ func newBackendListCommand() *cobra.Command {
 			}
 			out := cmd.OutOrStdout()
 			if output == "json" {
-				return writeJSON(out, list)
+				return console.WriteJSON(out, list)
 			}
 			if len(list.Plugins) > 0 {
 				renderPlugins(out, list.Plugins)
 			} else {
 				fmt.Fprintln(out, "no XLA plugin found: `coordinator backend install cpu` gets one; until then runs use pure Go")
 			}
-			t := newTable(out, "plugin", "wheel", "platform", "download", "installed")
+			t := console.NewTable(out, "plugin", "wheel", "platform", "download", "installed")
 			for _, w := range list.Wheels {
 				if w.Untried {
 					w.Platform += " (untried)"
 				}
-				t.AppendRow(table.Row{w.Flavor, w.Name + " " + w.Version, w.Platform, fmt.Sprintf("%.0f MB", float64(w.Bytes)/1e6), yesNo(w.Installed)})
+				t.AppendRow(table.Row{w.Flavor, w.Name + " " + w.Version, w.Platform, fmt.Sprintf("%.0f MB", float64(w.Bytes)/1e6), console.YesNo(w.Installed)})
 			}
 			t.Render()
 			fmt.Fprintln(out, "compiled programs:", list.Programs)
 			return nil
 		},
 	}
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	return cmd
 }
 
@@ -131,13 +126,13 @@ func newBackendInstallCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Flavor = "cpu"
 			if len(args) > 1 {
-				return usageErrorf("%d plugins, want one: %s", len(args), cmd.UseLine())
+				return console.UsageErrorf("%d plugins, want one: %s", len(args), cmd.UseLine())
 			}
 			if len(args) == 1 {
 				o.Flavor = args[0]
 			}
 			if !slices.Contains(cmd.ValidArgs, o.Flavor) {
-				return usageErrorf("plugin %q, want %s", o.Flavor, oneOf(cmd.ValidArgs))
+				return console.UsageErrorf("plugin %q, want %s", o.Flavor, console.OneOf(cmd.ValidArgs))
 			}
 			o.Progress = cmd.ErrOrStderr()
 			done, err := backend.Install(cmd.Context(), o)
@@ -193,23 +188,16 @@ func cudaHint() string { return cmp.Or(backend.OldGPU(), cudaLibrariesHint) }
 
 // renderPlugins shows the XLA plugins that were found.
 func renderPlugins(w io.Writer, plugins []pluginInfo) {
-	t := newTable(w, "backend", "version", "pinned", "usable", "path")
+	t := console.NewTable(w, "backend", "version", "pinned", "usable", "path")
 	for _, p := range plugins {
-		usable := yesNo(p.Usable)
+		usable := console.YesNo(p.Usable)
 		if p.Problem != "" {
 			usable += ": " + p.Problem
 		}
-		t.AppendRow(table.Row{p.Kind, p.Version, yesNo(p.Pinned), usable, p.Path})
+		t.AppendRow(table.Row{p.Kind, p.Version, console.YesNo(p.Pinned), usable, p.Path})
 	}
 	t.SetColumnConfigs([]table.ColumnConfig{{Number: 4, WidthMax: 60, WidthMaxEnforcer: text.WrapSoft}})
 	t.Render()
-}
-
-func yesNo(v bool) string {
-	if v {
-		return "yes"
-	}
-	return "no"
 }
 
 // keptPrograms describes the cache of compiled programs, as `backend list` and `doctor` show it.
@@ -248,7 +236,7 @@ func newBackendClearCommand() *cobra.Command {
 		Short: "Clear the cache of compiled programs",
 		Long: `Remove the stored compiled programs. They let training runs with a shape that this machine has compiled before start at once;
 without them it is compiled again. ` + backend.EnvPrograms + ` sets another folder, or is off.`,
-		Args: noArgs,
+		Args: console.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			store, err := backend.OpenPrograms()
 			if err != nil {

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/bench"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -31,15 +32,15 @@ func newBenchStepCommand() *cobra.Command {
 		Example: `  coordinator bench step --batch 128 --hidden 64 --steps 10 -o json
   coordinator bench step --image 28 --channels 16,32 --batch 16 --steps 5
   python3 -m benchmarks.speed.step   # the same steps in other programs for comparison`,
-		Args: noArgs,
+		Args: console.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
-			if err := positive(map[string]int{"batch": result.Batch, "hidden": result.Hidden, "steps": result.Steps, "repeat": result.Repeat}); err != nil {
+			if err := console.CheckPositive(map[string]int{"batch": result.Batch, "hidden": result.Hidden, "steps": result.Steps, "repeat": result.Repeat}); err != nil {
 				return err
 			}
 			if images := cmd.Flags().Changed("image"); images && cmd.Flags().Changed("hidden") {
-				return flagErrorf("--image and --hidden", "want one of them, a convolutional energy or an MLP")
+				return console.FlagErrorf("--image and --hidden", "want one of them, a convolutional energy or an MLP")
 			} else if !images && cmd.Flags().Changed("channels") {
-				return flagErrorf("--channels", "is for a convolutional energy, which needs --image")
+				return console.FlagErrorf("--channels", "is for a convolutional energy, which needs --image")
 			} else if images {
 				if err := checkImages(&result); err != nil {
 					return err
@@ -53,7 +54,7 @@ func newBenchStepCommand() *cobra.Command {
 				return err
 			}
 			if err := cfg.Validate(); err != nil {
-				return usageError{err}
+				return console.UsageError{Err: err}
 			}
 			opts.Progress = cmd.ErrOrStderr()
 			b, err := backend.Open(cmd.Context(), cfg, opts)
@@ -66,7 +67,7 @@ func newBenchStepCommand() *cobra.Command {
 				}
 			}()
 			if b.Kind() != backend.CUDA && (cfg.Precision != backend.Float32 || cfg.Convolutions != backend.XLAConvolutions) {
-				return flagErrorf("--precision, --convolutions", "are for %s, and this is %s", backend.CUDA, b.Kind())
+				return console.FlagErrorf("--precision, --convolutions", "are for %s, and this is %s", backend.CUDA, b.Kind())
 			}
 			result.Backend, result.Threads = b.Kind(), cfg.Threads
 			if err := result.Run(b, network); err != nil {
@@ -89,21 +90,21 @@ func newBenchStepCommand() *cobra.Command {
 	f.IntVar(&result.Repeat, "repeat", 200, "training steps to time")
 	f.StringVar(&cfg.Kind, "backend", "auto", "auto, xla:cuda, xla:cpu or go")
 	f.StringVar(&cfg.Chains, "chains", "auto", "where chain steps compute: auto, go or same")
-	f.StringVar(&cfg.Precision, "precision", backend.Float32, "of products on a GPU: "+oneOf(backend.Precisions()))
-	f.StringVar(&cfg.Convolutions, "convolutions", backend.XLAConvolutions, "how a GPU computes them: "+oneOf(backend.ConvolutionKinds()))
+	f.StringVar(&cfg.Precision, "precision", backend.Float32, "of products on a GPU: "+console.OneOf(backend.Precisions()))
+	f.StringVar(&cfg.Convolutions, "convolutions", backend.XLAConvolutions, "how a GPU computes them: "+console.OneOf(backend.ConvolutionKinds()))
 	f.IntVar(&cfg.Threads, "threads", 2, "threads on the CPU")
 	f.BoolVar(&opts.NoInstall, "no-install", false, "never download the XLA plugin")
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	return cmd
 }
 
 // checkImages returns a usage error if no convolutional energy has this image and these channels.
 func checkImages(r *bench.Step) error {
 	if len(r.Channels) == 0 || slices.Min(r.Channels) < 1 {
-		return flagErrorf("--channels", "%v, want at least one number, each at least 1", r.Channels)
+		return console.FlagErrorf("--channels", "%v, want at least one number, each at least 1", r.Channels)
 	}
 	if halvings := len(r.Channels) - 1; r.Image < 1 || halvings > 16 || r.Image%(1<<halvings) != 0 {
-		return flagErrorf("--image", "%d, want a positive multiple of %d: the image is halved after each of --channels but the last", r.Image, 1<<min(halvings, 16))
+		return console.FlagErrorf("--image", "%d, want a positive multiple of %d: the image is halved after each of --channels but the last", r.Image, 1<<min(halvings, 16))
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/bench"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine/averaging"
 )
 
@@ -17,19 +18,19 @@ func newBenchAverageCommand() *cobra.Command {
 three times: a group encodes its contribution; the leader checks it; the leader decodes all contributions, computes their
 mean and makes the outer step.`,
 		Example: "  coordinator bench average --params 4194304 --groups 8 -o json",
-		Args:    noArgs,
+		Args:    console.NoArgs,
 	}
 	f := cmd.Flags()
 	f.IntVar(&result.Params, "params", 1<<20, "parameters of a group")
 	f.IntVar(&result.Groups, "groups", 8, "groups")
 	f.IntVar(&result.Rounds, "rounds", 20, "rounds to time, of each format")
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if err := positive(map[string]int{"params": result.Params, "groups": result.Groups, "rounds": result.Rounds}); err != nil {
+		if err := console.CheckPositive(map[string]int{"params": result.Params, "groups": result.Groups, "rounds": result.Rounds}); err != nil {
 			return err
 		}
 		if result.Groups < 2 {
-			return flagErrorf("--groups", "1, want at least 2: one group has nothing to average")
+			return console.FlagErrorf("--groups", "1, want at least 2: one group has nothing to average")
 		}
 		for _, format := range averaging.Formats {
 			if err := cmd.Context().Err(); err != nil {
@@ -42,10 +43,10 @@ mean and makes the outer step.`,
 			result.Formats = append(result.Formats, got)
 		}
 		if output == "json" {
-			return writeJSON(cmd.OutOrStdout(), result)
+			return console.WriteJSON(cmd.OutOrStdout(), result)
 		}
 		for _, r := range result.Formats {
-			if err := printf(cmd.OutOrStdout(), "%s, %d groups of %d parameters: encode %.2f GB/s, check %.2f GB/s, mean %.2f GB/s; the leader takes %.1f ms per round\n",
+			if err := console.Printf(cmd.OutOrStdout(), "%s, %d groups of %d parameters: encode %.2f GB/s, check %.2f GB/s, mean %.2f GB/s; the leader takes %.1f ms per round\n",
 				r.Format, result.Groups, result.Params, r.EncodeGBps, r.CheckGBps, r.MeanGBps, r.RoundMS); err != nil {
 				return err
 			}

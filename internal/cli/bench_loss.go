@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/bench"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -30,17 +31,17 @@ replay buffer. --set changes any of its keys.`,
   coordinator bench loss --loss flow_matching --model transformer --batch 64 --set data.dataset=npz \
       --set data.path=data/digits.npz --set data.array=images --set model.depth=2
   python3 -m benchmarks.speed.losses   # every loss in TorchEBM for comparison`,
-		Args: noArgs,
+		Args: console.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
-			if err := positive(map[string]int{"batch": result.Batch, "repeat": result.Repeat}); err != nil {
+			if err := console.CheckPositive(map[string]int{"batch": result.Batch, "repeat": result.Repeat}); err != nil {
 				return err
 			}
 			if !slices.Contains(losses.KindNames(), result.Loss) {
-				return flagErrorf("--loss", "%q, want one of %s", result.Loss, strings.Join(losses.KindNames(), ", "))
+				return console.FlagErrorf("--loss", "%q, want one of %s", result.Loss, strings.Join(losses.KindNames(), ", "))
 			}
 			cfg, err := experiment.Parse("bench.yaml", []byte(result.Experiment(b.kind)), *sets)
 			if err != nil {
-				return usageError{err}
+				return console.UsageError{Err: err}
 			}
 			run, err := b.openTimed(cmd, cfg)
 			if err != nil {
@@ -54,7 +55,7 @@ replay buffer. --set changes any of its keys.`,
 			if output == "json" {
 				return json.NewEncoder(cmd.OutOrStdout()).Encode(result)
 			}
-			return printf(cmd.OutOrStdout(), "%s, %s of %d parameters on %s, batch %d × %d: median %.3f ms (p10 %.3f, p90 %.3f of %d), first call %.0f ms\n",
+			return console.Printf(cmd.OutOrStdout(), "%s, %s of %d parameters on %s, batch %d × %d: median %.3f ms (p10 %.3f, p90 %.3f of %d), first call %.0f ms\n",
 				result.Loss, result.Model, result.Params, result.Backend, result.Batch, result.Dim, result.MedianMS, result.P10MS, result.P90MS, result.Repeat, result.FirstMS)
 		},
 	}
@@ -63,9 +64,9 @@ replay buffer. --set changes any of its keys.`,
 	f.StringVar(&result.Model, "model", "", "kind of the model (default mlp, or field_mlp for a loss of fields)")
 	f.IntVar(&result.Batch, "batch", 256, "data rows per step")
 	f.IntVar(&result.Repeat, "repeat", 200, "training steps to time")
-	sets = addSetFlag(cmd)
+	sets = console.AddSetFlag(cmd)
 	b.add(cmd)
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	return cmd
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/bench"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -27,19 +28,19 @@ the position of a program in memory can make a similar difference. Nothing is wr
   coordinator bench train examples/two-moons.yaml examples/python/two-moons.yaml --repeat 1000`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) < 1 || len(args) > 2 {
-				return usageErrorf("%d files, want one or two: %s", len(args), cmd.UseLine())
+				return console.UsageErrorf("%d files, want one or two: %s", len(args), cmd.UseLine())
 			}
 			return nil
 		},
 	}
-	sets := addSetFlag(cmd)
+	sets := console.AddSetFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
-		if err := positive(map[string]int{"repeat": repeat}); err != nil {
+		if err := console.CheckPositive(map[string]int{"repeat": repeat}); err != nil {
 			return err
 		}
 		var configs []*experiment.Config
 		for _, file := range args {
-			cfg, err := loadExperiment(cmd, file, *sets)
+			cfg, err := console.LoadExperiment(cmd, file, *sets)
 			if err != nil {
 				return err
 			}
@@ -68,7 +69,7 @@ the position of a program in memory can make a similar difference. Nothing is wr
 			}{runs, ratios})
 		}
 		for _, r := range runs {
-			if err := printf(cmd.OutOrStdout(), "%s, %s of %d parameters on %s: median %.3f ms (p10 %.3f of %d), processor time %.3f ms (p10 %.3f), first call %.0f ms\n",
+			if err := console.Printf(cmd.OutOrStdout(), "%s, %s of %d parameters on %s: median %.3f ms (p10 %.3f of %d), processor time %.3f ms (p10 %.3f), first call %.0f ms\n",
 				r.File, r.Model, r.Params, r.Backend, r.MedianMS, r.P10MS, r.Repeat, r.CPUMedianMS, r.CPUP10MS, r.FirstMS); err != nil {
 				return err
 			}
@@ -76,11 +77,11 @@ the position of a program in memory can make a similar difference. Nothing is wr
 		if ratios == nil {
 			return nil
 		}
-		return printf(cmd.OutOrStdout(), "the second to the first: %.3f of the time (p10 %.3f), %.3f of the processor time (p10 %.3f)\n", ratios.Median, ratios.P10, ratios.CPUMedian, ratios.CPUP10)
+		return console.Printf(cmd.OutOrStdout(), "the second to the first: %.3f of the time (p10 %.3f), %.3f of the processor time (p10 %.3f)\n", ratios.Median, ratios.P10, ratios.CPUMedian, ratios.CPUP10)
 	}
 	cmd.Flags().IntVar(&repeat, "repeat", 200, "training steps to time")
 	b.add(cmd)
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	return cmd
 }
 

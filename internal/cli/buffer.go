@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -26,7 +27,7 @@ use the buffer in the last checkpoint of a run's folder (--run) or of an experim
 
 func newBufferStatsCommand() *cobra.Command {
 	var from sourceFlags
-	var out outputFlag
+	var out console.OutputFlag
 	cmd := &cobra.Command{
 		Use: "stats NAME | --run DIR", Short: "Summarise the states on every rung, and the ages of the columns",
 		Long: `Summarise the states on every rung, over all coordinates and groups, and the ages of the columns: the scans since a column
@@ -34,7 +35,7 @@ last started from the reference. The states are in the model's coordinates; ` + 
 		Example: "  coordinator buffer stats --run runs/two-moons\n  coordinator buffer stats two-moons -o json",
 	}
 	from.add(cmd, "to read")
-	out.add(cmd)
+	out.Add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		cut, src, done, err := from.load(cmd, args)
 		if err != nil {
@@ -49,21 +50,21 @@ last started from the reference. The states are in the model's coordinates; ` + 
 			api.Meta
 			cuts.BufferStats
 		}{api.Kind("BufferStats"), buffer.Stats()}
-		return out.print(cmd.OutOrStdout(), stats, func() *sheet { return bufferSheet(src.Name(), stats.BufferStats) })
+		return out.Print(cmd.OutOrStdout(), stats, func() *console.Sheet { return bufferSheet(src.Name(), stats.BufferStats) })
 	}
 	return cmd
 }
 
-func bufferSheet(name string, b cuts.BufferStats) *sheet {
-	s := &sheet{header: []string{"rung", "β", "mean", "std", "min", "max"}}
-	s.title = fmt.Sprintf("%s, step %d", name, b.Step)
-	s.notes = []string{
-		fmt.Sprintf("%d %s of %d columns, %d live; %s", b.Groups, plural(b.Groups, "group"), b.Columns, b.Live, size(float64(b.Bytes))),
+func bufferSheet(name string, b cuts.BufferStats) *console.Sheet {
+	s := &console.Sheet{Header: []string{"rung", "β", "mean", "std", "min", "max"}}
+	s.Title = fmt.Sprintf("%s, step %d", name, b.Step)
+	s.Notes = []string{
+		fmt.Sprintf("%d %s of %d columns, %d live; %s", b.Groups, console.Plural(b.Groups, "group"), b.Columns, b.Live, console.FormatSize(float64(b.Bytes))),
 		fmt.Sprintf("ages %d to %d scans, mean %.1f", b.AgeMin, b.AgeMax, b.AgeMean),
 		fmt.Sprintf("%d drawn, %d refilled; %d restarts, %d round trips", b.Drawn, b.Refilled, b.Restarts, b.Trips),
 	}
 	for _, r := range b.Rungs {
-		s.row(r.Rung, fmt.Sprintf("%.4g", r.Beta), fmt.Sprintf("%.4g", r.Mean), fmt.Sprintf("%.4g", r.Std), fmt.Sprintf("%.4g", r.Min), fmt.Sprintf("%.4g", r.Max))
+		s.Row(r.Rung, fmt.Sprintf("%.4g", r.Beta), fmt.Sprintf("%.4g", r.Mean), fmt.Sprintf("%.4g", r.Std), fmt.Sprintf("%.4g", r.Min), fmt.Sprintf("%.4g", r.Max))
 	}
 	return s
 }
@@ -90,9 +91,9 @@ func newBufferExportCommand() *cobra.Command {
 	cmd.Flags().StringVar(&out, "out", "", "the npz `file`")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if out == "" {
-			return flagErrorf("--out", "missing, want the npz file to write")
+			return console.FlagErrorf("--out", "missing, want the npz file to write")
 		}
-		if err := checkOutput("--out", out, "npz"); err != nil {
+		if err := console.CheckOutput("--out", out, "npz"); err != nil {
 			return err
 		}
 		cut, _, done, err := from.load(cmd, args)
@@ -113,12 +114,12 @@ func newBufferExportCommand() *cobra.Command {
 		}
 		if facts == nil {
 			note := runlog.Note{Code: "buffer", Text: "the checkpoint is of an earlier version, and does not say the units of its states", Warning: true}
-			if err := printNotes(cmd, []runlog.Note{note}); err != nil {
+			if err := console.PrintNotes(cmd, []runlog.Note{note}); err != nil {
 				return err
 			}
 		}
 		s := buffer.Stats()
-		return printf(cmd.OutOrStdout(), "%d columns of %d rungs, step %d → %s\n", s.Groups*s.Columns, len(s.Rungs), s.Step, out)
+		return console.Printf(cmd.OutOrStdout(), "%d columns of %d rungs, step %d → %s\n", s.Groups*s.Columns, len(s.Rungs), s.Step, out)
 	}
 	return cmd
 }
@@ -143,7 +144,7 @@ not be training, and an experiment must be paused (` + "`coordinator pause NAME 
 	cmd.Flags().StringVar(&file, "from", "", "the npz `file`")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if file == "" {
-			return flagErrorf("--from", "missing, want the npz file to read")
+			return console.FlagErrorf("--from", "missing, want the npz file to read")
 		}
 		arrays, err := datasets.ReadNPZ(file)
 		if err != nil {
@@ -175,16 +176,16 @@ not be training, and an experiment must be paused (` + "`coordinator pause NAME 
 			err = buffer.SetArrays(cut, arrays)
 		}
 		if err != nil {
-			return usageErrorf("%s: %w", file, err)
+			return console.UsageErrorf("%s: %w", file, err)
 		}
-		if err := printNotes(cmd, notes); err != nil {
+		if err := console.PrintNotes(cmd, notes); err != nil {
 			return err
 		}
 		if err := src.Replace(cmd.Context(), cut, version); err != nil {
 			return err
 		}
 		s := buffer.Stats()
-		return printf(cmd.OutOrStdout(), "%d columns of %d rungs from %s are in the checkpoint of step %d; %s\n", s.Groups*s.Columns, len(s.Rungs), file, s.Step, src.HowToContinue())
+		return console.Printf(cmd.OutOrStdout(), "%d columns of %d rungs from %s are in the checkpoint of step %d; %s\n", s.Groups*s.Columns, len(s.Rungs), file, s.Step, src.HowToContinue())
 	}
 	return cmd
 }

@@ -15,11 +15,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
@@ -64,7 +66,7 @@ func newChainsCommand() *cobra.Command {
 weights, states and contexts into a file that it has mapped, and gets the negatives there.`,
 		Example: "  coordinator chains experiment.yaml --memory /dev/fd/3 --constants model < requests.jsonl",
 		Hidden:  true,
-		Args:    exactlyOneFile,
+		Args:    console.ExactlyOneFile,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			s.cmd, s.file = cmd, args[0]
 			return s.run()
@@ -104,7 +106,7 @@ func (s *chainsSession) run() (err error) {
 	process.LimitLargeGarbage()
 	cfg, err := experiment.Load(s.file, nil)
 	if err != nil {
-		return asUsage(err)
+		return console.AsUsage(err)
 	}
 	if err := s.backend.override(cfg); err != nil {
 		return err
@@ -112,7 +114,7 @@ func (s *chainsSession) run() (err error) {
 	cfg = cfg.ForWarmStart("gaussian") // A loop may have trained its network on that base already.
 	cfg = cfg.ForOwnLoop(cfg.Model.Base == "flat")
 	if cfg.Model.Blend {
-		return usageErrorf("model.blend: true, but the chains of a loop sample the network that it trains: leave the key out")
+		return console.UsageErrorf("model.blend: true, but the chains of a loop sample the network that it trains: leave the key out")
 	}
 	m, err := model.BuildWarm(cfg, model.Own{}, s.backend.params)
 	if err == nil && s.state != "" {
@@ -127,7 +129,7 @@ func (s *chainsSession) run() (err error) {
 		return err
 	}
 	if s.memory, err = os.OpenFile(s.memoryPath, os.O_RDWR, 0); err != nil {
-		return flagErrorf("--memory", "%w", err)
+		return console.FlagErrorf("--memory", "%w", err)
 	}
 	defer s.memory.Close()
 	if err := takeCard(s.card); err != nil {
@@ -139,7 +141,7 @@ func (s *chainsSession) run() (err error) {
 	}
 	defer func() { err = errors.Join(err, b.Close()) }()
 	if s.chains, err = ownloop.New(m, b, ownloop.Options{Group: s.group}); err != nil {
-		return asUsage(m.Config.Misfit(err))
+		return console.AsUsage(m.Config.Misfit(err))
 	}
 	defer s.chains.Close()
 	if err := s.chains.WriteConstants(s.folder); err != nil {
@@ -157,7 +159,7 @@ func (s *chainsSession) run() (err error) {
 	ready.Backend, ready.Variables = b.Kind(), cardVariables()
 	ready.Warnings = slices.Concat(cfg.Notes(), model.DescribeCoordinates(m), model.StartsElsewhere(m, s.backend.params), deviceWarnings(m.Config.Backend, b, s.card >= 0))
 	for i, text := range ready.Warnings {
-		ready.Warnings[i] = callerOf(s.cmd).Restate(text)
+		ready.Warnings[i] = console.CallerOf(s.cmd).Restate(text)
 	}
 	if err := s.write(ready); err != nil {
 		return err
@@ -205,7 +207,7 @@ func (s *chainsSession) write(object any) error {
 	if err != nil {
 		return err
 	}
-	return printf(s.cmd.OutOrStdout(), "%s\n", raw)
+	return console.Printf(s.cmd.OutOrStdout(), "%s\n", raw)
 }
 
 // chainsRequest is a line of the input. The first call is start.
@@ -246,7 +248,7 @@ func (s *chainsSession) answer(ctx context.Context, line request) chainsAnswer {
 	if err == nil {
 		return chainsAnswer{ID: r.ID, Result: result, Warnings: s.warnings.take()}
 	}
-	one := failures(s.cmd, callerOf(s.cmd), err)[0]
+	one := failures(s.cmd, console.CallerOf(s.cmd), err)[0]
 	one.Text = withMemoryAdvice(one.Text)
 	if one.Exit = 0; errors.Is(err, ownloop.ErrNotFinite) {
 		one.Code = codeDiverged
@@ -265,7 +267,7 @@ func (s *chainsSession) do(ctx context.Context, r chainsRequest) (any, error) {
 		s.started = err == nil
 		return nil, err
 	case !s.started:
-		return nil, usageErrorf("call: %q, want start first", r.Call)
+		return nil, console.UsageErrorf("call: %q, want start first", r.Call)
 	case r.hasWeights():
 		if err := s.chains.SetWeights(s.theta, r.Weights[0], r.Weights[1]); err != nil {
 			return nil, err
@@ -302,7 +304,7 @@ func (s *chainsSession) do(ctx context.Context, r chainsRequest) (any, error) {
 	case "run":
 		return nil, s.writeRun(r.Path, r.Set)
 	}
-	return nil, usageErrorf("call: %q is not known", r.Call)
+	return nil, console.UsageErrorf("call: %q is not known", r.Call)
 }
 
 // readArrays reads what a request has put into the shared memory. Arrays that it lacks are nil.
@@ -318,7 +320,7 @@ func (s *chainsSession) readArrays(r chainsRequest) (states, contexts []float32,
 		err = s.readWeights()
 	}
 	if r.States < 0 || r.Contexts < 0 {
-		return nil, nil, usageErrorf("states %d, contexts %d: want 0 or more", r.States, r.Contexts)
+		return nil, nil, console.UsageErrorf("states %d, contexts %d: want 0 or more", r.States, r.Contexts)
 	}
 	states = read(make([]float32, r.States*s.ladder), s.states)
 	contexts = read(make([]float32, r.Contexts*s.width), s.contexts)
@@ -374,13 +376,13 @@ func (s *chainsSession) logZ(ctx context.Context, scans int) (any, error) {
 
 func (s *chainsSession) writeRun(dir string, sets []string) error {
 	if s.chains.Steps() == 0 {
-		return usageErrorf("the chains have made no step, and a run needs at least one")
+		return console.UsageErrorf("the chains have made no step, and a run needs at least one")
 	}
 	cfg, err := experiment.Load(s.file, append(sets, fmt.Sprintf("train.steps=%d", s.chains.Steps())))
 	if err != nil {
-		return asUsage(err)
+		return console.AsUsage(err)
 	}
-	return s.chains.WriteRun(cfg, dir, version())
+	return s.chains.WriteRun(cfg, dir, replica.Version())
 }
 
 // numbersOrNull returns numbers for JSON, which has none that are not finite.

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 )
 
 func TestEveryCommandThatMakesAJobTakesPatches(t *testing.T) {
@@ -20,7 +22,7 @@ func TestEveryCommandThatMakesAJobTakesPatches(t *testing.T) {
 	priority := patch("priority.yaml", "metadata: {labels: {kueue.x-k8s.io/priority-class: high}}")
 	for _, wrong := range []string{patch("wrong.yaml", "spec: {nodeSelector: {pool: h100}}"), "--patch=" + filepath.Join(dir, "missing.yaml")} {
 		_, _, err := w.command(t, "submit", example(replicas6), wrong)
-		if exitCode(err) != exitUsage || !strings.Contains(err.Error(), filepath.Base(wrong)) || len(w.exps)+len(w.objects) > 0 {
+		if console.ExitCode(err) != console.ExitUsage || !strings.Contains(err.Error(), filepath.Base(wrong)) || len(w.exps)+len(w.objects) > 0 {
 			t.Errorf("%s: %v, want a mistake of the command line, and nothing done", wrong, err)
 		}
 	}
@@ -53,10 +55,10 @@ func TestTheControllerOutlastsErrorsUntilItsTokenIsRefused(t *testing.T) {
 	const list = "GET /apis/batch/v1/namespaces/kelvin/jobs" // which this world does not have
 	w.revokeAfter = 3
 	calls, text, err := w.command(t, "controller", "--every", "1ms")
-	if exitCode(err) != exitUnauthorised || !slices.Equal(calls, slices.Repeat([]string{list}, 4)) || strings.Count(text, "not found") != 1 {
+	if console.ExitCode(err) != console.ExitUnauthorised || !slices.Equal(calls, slices.Repeat([]string{list}, 4)) || strings.Count(text, "not found") != 1 {
 		t.Errorf("%v, %v, want one warning in:\n%s", calls, err, text)
 	}
-	if _, _, err := w.command(t, "controller", "--every", "0s"); exitCode(err) != exitUsage {
+	if _, _, err := w.command(t, "controller", "--every", "0s"); console.ExitCode(err) != console.ExitUsage {
 		t.Errorf("--every 0s: %v", err)
 	}
 }

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"crypto/tls"
 	"encoding/base64"
 	"encoding/json"
 	"encoding/pem"
@@ -17,9 +18,12 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/goccy/go-yaml"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
@@ -52,8 +56,8 @@ func newK8sWorld(t *testing.T) *k8sWorld {
 		}
 	}
 	t.Setenv("KUBECONFIG", filepath.Join(dir, "config"))
-	t.Setenv(caVariable, filepath.Join(dir, "ca.pem"))
-	t.Setenv(serverVariable, w.URL)
+	t.Setenv(clustercmd.CAVariable, filepath.Join(dir, "ca.pem"))
+	t.Setenv(clustercmd.ServerVariable, w.URL)
 	t.Setenv("KELVIN_TOKEN", "secret")
 	return w
 }
@@ -168,7 +172,7 @@ func TestSubmitTriesBothFirst(t *testing.T) {
 	w := newK8sWorld(t)
 	w.refuse = "try PATCH"
 	calls, _, err := w.command(t, "submit", example(replicas6))
-	if exitCode(err) != exitUnauthorised || !slices.Equal(calls, []string{"try POST " + expsPath, "try PATCH " + jobPath}) {
+	if console.ExitCode(err) != console.ExitUnauthorised || !slices.Equal(calls, []string{"try POST " + expsPath, "try PATCH " + jobPath}) {
 		t.Errorf("a Job that is refused: %v, %v", calls, err)
 	}
 	w.refuse = ""
@@ -177,12 +181,12 @@ func TestSubmitTriesBothFirst(t *testing.T) {
 		t.Errorf("--dry-run: %v, %v", calls, err)
 	}
 	calls, _, err = w.command(t, "submit", example(replicas6), "--replicas", "7")
-	if exitCode(err) != exitUsage || len(calls) != 1 {
+	if console.ExitCode(err) != console.ExitUsage || len(calls) != 1 {
 		t.Errorf("too many replicas: %v, %v", calls, err)
 	}
 	w.refuse = "PATCH " + jobPath
 	_, _, err = w.command(t, "submit", example(replicas6), "--replicas", "4", "--standbys", "1")
-	if exitCode(err) != exitPartial || !strings.Contains(err.Error(), "`coordinator k8s job replicas`") || w.exps["replicas"] == nil || w.exps["replicas"].Replicas != 4 {
+	if console.ExitCode(err) != console.ExitPartial || !strings.Contains(err.Error(), "`coordinator k8s job replicas`") || w.exps["replicas"] == nil || w.exps["replicas"].Replicas != 4 {
 		t.Errorf("a Job that cannot be made after all: %v, %+v", err, w.exps["replicas"])
 	}
 	w.refuse = ""
@@ -224,10 +228,10 @@ func TestAJobThatHasEndedIsInTheWay(t *testing.T) {
 	for _, end := range []string{"Complete", "Failed"} {
 		w.objects[jobPath]["status"] = map[string]any{"conditions": []any{map[string]any{"type": end, "status": "True"}}}
 		calls, _, err := w.command(t, "submit", example(replicas6))
-		if exitCode(err) != exitConflict || !strings.Contains(err.Error(), "kubectl delete job replicas -n kelvin") || !slices.Equal(calls, []string{"try POST " + expsPath, "try PATCH " + jobPath}) {
+		if console.ExitCode(err) != console.ExitConflict || !strings.Contains(err.Error(), "kubectl delete job replicas -n kelvin") || !slices.Equal(calls, []string{"try POST " + expsPath, "try PATCH " + jobPath}) {
 			t.Errorf("%s: submit: %v, %v, want a conflict before anything is done", end, calls, err)
 		}
-		if _, _, err := w.command(t, "job", "replicas"); exitCode(err) != exitConflict {
+		if _, _, err := w.command(t, "job", "replicas"); console.ExitCode(err) != console.ExitConflict {
 			t.Errorf("%s: job: %v, want a conflict", end, err)
 		}
 	}
@@ -237,7 +241,7 @@ func TestAJobThatHasEndedIsInTheWay(t *testing.T) {
 func TestSubmitWithoutItsData(t *testing.T) {
 	w := newK8sWorld(t)
 	data := []string{"submit", example(replicas6), "--set", "data={dataset: npz, path: missing.npz}"}
-	if calls, _, err := w.command(t, data...); exitCode(err) != exitUsage || len(calls) > 0 || !strings.Contains(err.Error(), "missing.npz") {
+	if calls, _, err := w.command(t, data...); console.ExitCode(err) != console.ExitUsage || len(calls) > 0 || !strings.Contains(err.Error(), "missing.npz") {
 		t.Errorf("%v, %v, want a mistake of the command line, and nothing done", calls, err)
 	}
 	if _, _, err := w.command(t, append(data, "--dir", "/data", "--data", "digits=/data")...); err != nil {
@@ -253,10 +257,12 @@ func TestCertificatesAreForTheNamespaceOfTheContext(t *testing.T) {
 	if err != nil || !strings.Contains(text, "secret kelvin-tls in default: ") || w.objects["/api/v1/namespaces/default/secrets/kelvin-tls"] == nil {
 		t.Fatalf("%v: %s", err, text)
 	}
-	if err := serves(filepath.Join(dir, "kelvin-0.pem"), filepath.Join(dir, "kelvin-0-key.pem"), []string{"kelvin-0.kelvin-peers.default.svc"}); err != nil {
-		t.Error(err)
+	pair, err := tls.LoadX509KeyPair(filepath.Join(dir, "kelvin-0.pem"), filepath.Join(dir, "kelvin-0-key.pem"))
+	must(t, err)
+	if err := pair.Leaf.VerifyHostname("kelvin-0.kelvin-peers.default.svc"); err != nil || time.Now().After(pair.Leaf.NotAfter) {
+		t.Errorf("%v, valid until %v", err, pair.Leaf.NotAfter)
 	}
-	if _, _, err := w.command(t, "certs", "-n", "", "--dir", dir, "-o", "yaml"); exitCode(err) != exitUsage {
+	if _, _, err := w.command(t, "certs", "-n", "", "--dir", dir, "-o", "yaml"); console.ExitCode(err) != console.ExitUsage {
 		t.Errorf("without a context to ask: %v, want a mistake of the command line", err)
 	}
 	if _, text, err := w.command(t, "token", "-n", ""); err != nil || !strings.Contains(text, "secret kelvin-join in default: token kubernetes-default-") {
@@ -296,14 +302,14 @@ func TestScaleShrinksTheJobFirstAndGrowsItLast(t *testing.T) {
 			t.Errorf("%v: %v, %v, %s%d pods, %d replicas", tc.args, calls, err, text, w.pods(), w.exps["replicas"].Replicas)
 		}
 	}
-	if _, _, err := w.command(t, "scale", "replicas", "--replicas", "7"); exitCode(err) != exitUsage {
+	if _, _, err := w.command(t, "scale", "replicas", "--replicas", "7"); console.ExitCode(err) != console.ExitUsage {
 		t.Errorf("more than there are shards: %v", err)
 	}
 	w.refuse = job
-	if _, _, err := w.command(t, "scale", "replicas", "--replicas", "6"); exitCode(err) != exitPartial {
+	if _, _, err := w.command(t, "scale", "replicas", "--replicas", "6"); console.ExitCode(err) != console.ExitPartial {
 		t.Errorf("half of it: %v", err)
 	}
-	if _, _, err := w.command(t, "scale", "nothing", "--replicas", "6"); exitCode(err) != exitNotFound {
+	if _, _, err := w.command(t, "scale", "nothing", "--replicas", "6"); console.ExitCode(err) != console.ExitNotFound {
 		t.Errorf("an experiment that there is not: %v", err)
 	}
 }
@@ -315,7 +321,7 @@ func TestTokenOfReplicas(t *testing.T) {
 		t.Errorf("a Secret that may not be made: %v, %v; want no token then", calls, err)
 	}
 	w.refuse = "PATCH " + joinPath
-	if calls, _, err := w.command(t, "token"); exitCode(err) != exitUnauthorised || len(calls) != 4 || !strings.HasPrefix(calls[3], "DELETE /v1/tokens/kubernetes-kelvin-") {
+	if calls, _, err := w.command(t, "token"); console.ExitCode(err) != console.ExitUnauthorised || len(calls) != 4 || !strings.HasPrefix(calls[3], "DELETE /v1/tokens/kubernetes-kelvin-") {
 		t.Errorf("a Secret that is refused after all: %v, %v; want the token revoked that nobody has", calls, err)
 	}
 	w.refuse = ""
@@ -344,7 +350,7 @@ func TestStatusOfAJob(t *testing.T) {
 	if _, text, err = w.command(t, "status", "replicas", "-o", "jsonpath={.state}"); err != nil || text != "suspended\n" {
 		t.Errorf("%v: %q", err, text)
 	}
-	if _, _, err = w.command(t, "status", "other"); exitCode(err) != exitNotFound {
+	if _, _, err = w.command(t, "status", "other"); console.ExitCode(err) != console.ExitNotFound {
 		t.Errorf("a Job that there is not: %v", err)
 	}
 }

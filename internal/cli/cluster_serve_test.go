@@ -2,14 +2,13 @@ package cli
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 )
 
@@ -34,8 +33,8 @@ func TestServeRefusesFlagsThatComeToNothing(t *testing.T) {
 		}
 		root.SetArgs(append([]string{"serve", "--data-dir", t.TempDir(), "--listen", "127.0.0.1:0", "--nats-listen", "127.0.0.1:0"}, strings.Fields(tc.flags)...))
 		ctx := &expiring{t.Context(), 0} // none of them may start to serve
-		if err := root.ExecuteContext(ctx); exitCode(err) != exitUsage || !strings.Contains(err.Error(), tc.want) {
-			t.Errorf("%s: %v, exit code %d, want %d and %q", tc.flags, err, exitCode(err), exitUsage, tc.want)
+		if err := root.ExecuteContext(ctx); console.ExitCode(err) != console.ExitUsage || !strings.Contains(err.Error(), tc.want) {
+			t.Errorf("%s: %v, exit code %d, want %d and %q", tc.flags, err, console.ExitCode(err), console.ExitUsage, tc.want)
 		}
 	}
 }
@@ -80,25 +79,5 @@ func TestServeKeepsTheNameOfItsData(t *testing.T) {
 	}
 	if said := serve("--name", "other"); !strings.Contains(said, `belongs to "first-host"`) {
 		t.Errorf("--name other: %s, want it refused", said)
-	}
-}
-
-// A debug bundle shows the hosts of webhooks, but not their paths, which are often secret.
-func TestSettingsHideWebhooks(t *testing.T) {
-	secret := filepath.Join(t.TempDir(), "hook.secret")
-	if err := os.WriteFile(secret, []byte("whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	f := serveFlags{hooks: hookFlags{webhooks: []string{"https://hooks.example.org/T0/very-hidden"}, secrets: secret, life: time.Hour}}
-	var err error
-	if f.cfg.Notices, err = f.hooks.targets("", false); err != nil {
-		t.Fatal(err)
-	}
-	cmd := newServeCommand()
-	if err := cmd.ParseFlags([]string{"--webhook", f.hooks.webhooks[0], "--webhook-secret-file", secret}); err != nil {
-		t.Fatal(err)
-	}
-	if got := f.settings(cmd.Flags()); got["webhook"] != "https://hooks.example.org" || strings.Contains(fmt.Sprint(got), "very-hidden") {
-		t.Errorf("%v", got)
 	}
 }

@@ -20,6 +20,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/backups"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -52,9 +54,9 @@ func newFakeCluster(t *testing.T, answers map[string]any) *fakeCluster {
 	f := &fakeCluster{answers: answers, blobs: map[string][]byte{}}
 	server := httptest.NewServer(f)
 	t.Cleanup(server.Close)
-	t.Setenv(serverVariable, server.URL)
+	t.Setenv(clustercmd.ServerVariable, server.URL)
 	t.Setenv("KELVIN_TOKEN", "secret")
-	t.Setenv(configVariable, filepath.Join(t.TempDir(), "config.yaml"))
+	t.Setenv(clustercmd.ConfigVariable, filepath.Join(t.TempDir(), "config.yaml"))
 	t.Setenv("NO_COLOR", "1")
 	return f
 }
@@ -185,7 +187,7 @@ func execute(ctx context.Context, args ...string) (stdout, stderr string, code i
 	cmd, err := root.ExecuteContextC(ctx)
 	if err != nil {
 		printError(&errs, cmd, err)
-		code = exitCode(err)
+		code = console.ExitCode(err)
 	}
 	return out.String(), errs.String(), code
 }

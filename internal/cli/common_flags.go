@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -50,7 +51,7 @@ var errParent = errors.New("standard input was closed, and --end-with-parent end
 
 // around runs the work of a command.
 func around(cmd *cobra.Command, args []string, own func(*cobra.Command, []string) error) error {
-	cmd.SetContext(advice.WithCaller(cmd.Context(), callerOf(cmd)))
+	cmd.SetContext(advice.WithCaller(cmd.Context(), console.CallerOf(cmd)))
 	if err := checkCommandOutputs(cmd, args); err != nil {
 		return err
 	}
@@ -153,27 +154,6 @@ func inWords(cmd *cobra.Command, err error) error {
 	return runs.ErrInterrupted
 }
 
-// addEvents gives a command the flag --events.
-func addEvents(cmd call) {
-	cmd.Flags().String("events", "", "`file` for the progress, as JSON lines for programs: phases, metrics, notes and the end; - is standard output")
-}
-
-// listener gets the events of a command for --events.
-type listener struct {
-	feed *runlog.Feed
-	run  string // folder in the last event
-}
-
-type listenerKey struct{}
-
-// listenerOf returns the listener of a command, or one that ignores everything.
-func listenerOf(cmd call) *listener {
-	if l, ok := cmd.Context().Value(listenerKey{}).(*listener); ok {
-		return l
-	}
-	return &listener{}
-}
-
 // withEvents runs the work of a command and reports how it ended.
 func withEvents(cmd *cobra.Command, work func() error) error {
 	file := ""
@@ -185,35 +165,35 @@ func withEvents(cmd *cobra.Command, work func() error) error {
 	}
 	to := cmd.OutOrStdout()
 	if file == "-" {
-		if flagValue(cmd, "output") == "json" {
-			return flagErrorf("--events", "-, but -o json writes its object to standard output: give a file")
+		if console.FlagValue(cmd, "output") == "json" {
+			return console.FlagErrorf("--events", "-, but -o json writes its object to standard output: give a file")
 		}
 		cmd.SetOut(cmd.ErrOrStderr()) // the readable output
 	} else {
-		if err := checkFreeName("--events", file, "jsonl", "ndjson", "json"); err != nil {
+		if err := console.CheckFreeName("--events", file, "jsonl", "ndjson", "json"); err != nil {
 			return err
 		}
 		f, err := os.Create(file)
 		if err != nil {
-			return flagErrorf("--events", "%w", err)
+			return console.FlagErrorf("--events", "%w", err)
 		}
 		defer f.Close() // errors do not matter, since every event was already written
 		to = f
 	}
-	l := &listener{feed: runlog.NewFeed(to)}
-	cmd.SetContext(context.WithValue(cmd.Context(), listenerKey{}, l))
+	l := &console.Listener{Feed: runlog.NewFeed(to)}
+	cmd.SetContext(context.WithValue(cmd.Context(), console.ListenerKey{}, l))
 	err := work()
 	end := struct {
 		Exit   int       `json:"exit"`
 		Run    string    `json:"run,omitempty"`
 		Errors []failure `json:"errors,omitempty"`
-	}{Run: l.run}
+	}{Run: l.Run}
 	if err != nil {
-		end.Exit, end.Errors = exitCode(err), failures(cmd, callerOf(cmd), err)
+		end.Exit, end.Errors = console.ExitCode(err), failures(cmd, console.CallerOf(cmd), err)
 		for i := range end.Errors {
 			end.Errors[i].Exit = 0
 		}
 	}
-	l.feed.Tell("end", end)
+	l.Feed.Tell("end", end)
 	return err
 }

@@ -10,6 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -18,8 +20,8 @@ import (
 )
 
 func newCompareCommand() *cobra.Command {
-	var cluster clusterFlags
-	var out outputFlag
+	var cluster clustercmd.Flags
+	var out console.OutputFlag
 	var file string
 	cmd := &cobra.Command{
 		Use:   "compare RUN|NAME…",
@@ -32,20 +34,20 @@ running training. NAME is an experiment of a cluster, for which only the loss is
   coordinator compare two-moons two-moons-8 --server http://127.0.0.1:4280 --figure compared.svg`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) < 2 {
-				return usageErrorf("%d runs, want two or more: %s", len(args), cmd.UseLine())
+				return console.UsageErrorf("%d runs, want two or more: %s", len(args), cmd.UseLine())
 			}
 			return nil
 		},
 	}
-	cluster.add(cmd)
-	out.add(cmd)
+	cluster.Add(cmd)
+	out.Add(cmd)
 	var paper paperFlags
 	paper.add(cmd)
 	cmd.Flags().StringVar(&file, "figure", "", "`file` for the curves, .png, .svg or .pdf (default compared.png in the first run's folder, or here)")
 	cmd.Flags().StringVar(&file, "file", "", "the same as --figure")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		flag := "figure"
-		if changed(cmd, "file") {
+		if console.Changed(cmd, "file") {
 			flag = "file"
 		}
 		format, err := pictureFormat(flag, file)
@@ -72,7 +74,7 @@ running training. NAME is an experiment of a cluster, for which only the loss is
 		} else if err != nil {
 			return err
 		}
-		return out.print(cmd.OutOrStdout(), comparedObject(c, file), func() *sheet { return comparedSheet(c, file) })
+		return out.Print(cmd.OutOrStdout(), comparedObject(c, file), func() *console.Sheet { return comparedSheet(c, file) })
 	}
 	return cmd
 }
@@ -82,14 +84,14 @@ func pictureFormat(flag, file string) (string, error) {
 	if file == "" {
 		return "png", nil
 	}
-	if ending := formatOf(file); slices.Contains(plots.Formats(), ending) {
+	if ending := console.FormatOf(file); slices.Contains(plots.Formats(), ending) {
 		return ending, nil
 	}
-	return "", wrongEnding("--"+flag, file, plots.Formats())
+	return "", console.RefuseEnding("--"+flag, file, plots.Formats())
 }
 
 // outcomes reads the run of each argument, which is a folder or an experiment of the coordinators.
-func outcomes(cmd *cobra.Command, cluster clusterFlags, args []string) (all []*runs.Outcome, err error) {
+func outcomes(cmd *cobra.Command, cluster clustercmd.Flags, args []string) (all []*runs.Outcome, err error) {
 	var client *api.Client
 	for _, arg := range args {
 		if info, err := os.Stat(arg); err == nil && info.IsDir() {
@@ -101,7 +103,7 @@ func outcomes(cmd *cobra.Command, cluster clusterFlags, args []string) (all []*r
 			continue
 		}
 		if client == nil {
-			if client, err = cluster.open(); err != nil {
+			if client, err = cluster.Open(); err != nil {
 				return nil, fmt.Errorf("%s: no folder of a run, and no experiment of a cluster: %w", arg, err)
 			}
 			defer client.Close()
@@ -121,7 +123,7 @@ func clusterOutcome(ctx context.Context, c *api.Client, name string) (*runs.Outc
 	if err != nil {
 		return nil, err
 	}
-	cfg, err := clusterSource(c, name).Parse(exp)
+	cfg, err := clustercmd.OpenCuts(c, name).Parse(exp)
 	if err != nil {
 		return nil, err
 	}
@@ -184,7 +186,7 @@ func figuresOf(r *runs.Outcome) map[string]float64 {
 }
 
 // comparedSheet has a column for each run if there are few, and a row for each if there are many.
-func comparedSheet(c *runs.Comparison, file string) *sheet {
+func comparedSheet(c *runs.Comparison, file string) *console.Sheet {
 	const few = 5
 	table := [][]any{{""}} // a row for each run below the titles
 	for _, d := range c.Settings {
@@ -198,7 +200,7 @@ func comparedSheet(c *runs.Comparison, file string) *sheet {
 	for i, r := range c.Runs {
 		row := []any{c.Names[i]}
 		for _, d := range c.Settings {
-			row = append(row, short(dash(d.Values[i]), 60))
+			row = append(row, console.Shorten(console.OrDash(d.Values[i]), 60))
 		}
 		for _, f := range c.Figures {
 			row = append(row, f.Text(r))
@@ -206,18 +208,18 @@ func comparedSheet(c *runs.Comparison, file string) *sheet {
 		state, why := r.State()
 		table = append(table, append(row, progress.FormatSteps(max(r.Info.Steps, r.Info.Reached), r.Info.StepsWanted), state))
 		if why != "" {
-			notes = append(notes, fmt.Sprintf("%s %s: %s", c.Names[i], state, oneLine(why)))
+			notes = append(notes, fmt.Sprintf("%s %s: %s", c.Names[i], state, console.OneLine(why)))
 		}
 	}
 	if len(c.Runs) <= few {
 		table = transposed(table)
 	}
-	s := &sheet{rows: table[1:], notes: notes}
+	s := &console.Sheet{Rows: table[1:], Notes: notes}
 	if file != "" {
-		s.notes = append(s.notes, file)
+		s.Notes = append(s.Notes, file)
 	}
 	for _, title := range table[0] {
-		s.header = append(s.header, fmt.Sprint(title))
+		s.Header = append(s.Header, fmt.Sprint(title))
 	}
 	return s
 }

@@ -4,26 +4,13 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/cli/reference"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
-	"github.com/spf13/cobra"
 )
-
-const setUsage = "override a key: `a.b=c`, where c is YAML; may be given several times"
-
-// addSetFlag gives a command that reads an experiment its --set flag.
-func addSetFlag(cmd *cobra.Command) *[]string {
-	return cmd.Flags().StringArray("set", nil, setUsage)
-}
-
-// exactlyOneFile is cobra's ExactArgs(1) with an error that helps.
-func exactlyOneFile(cmd *cobra.Command, args []string) error {
-	if len(args) != 1 {
-		return usageErrorf("%d files, want one: %s", len(args), cmd.UseLine())
-	}
-	return nil
-}
 
 func newConfigCommand() *cobra.Command {
 	cmd := &cobra.Command{
@@ -43,16 +30,16 @@ func newConfigValidateCommand() *cobra.Command {
 exit code is 2 if there are any. Data files must exist, but are not read; ` + "`coordinator data show`" + ` reads them.
 For data in place of an experiment, it checks the one that train would make for them.`,
 		Example: "  coordinator config validate two-moons.yaml --set train.steps=100",
-		Args:    exactlyOneFile,
+		Args:    console.ExactlyOneFile,
 	}
-	sets := addSetFlag(cmd)
+	sets := console.AddSetFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		c, err := loadExperiment(cmd, args[0], *sets)
+		c, err := console.LoadExperiment(cmd, args[0], *sets)
 		if err != nil {
 			return err
 		}
-		if err := missingData(c); err != nil {
-			return usageError{err}
+		if err := console.CheckDataExist(c); err != nil {
+			return console.UsageError{Err: err}
 		}
 		length := fmt.Sprintf("%d steps", c.Train.Steps)
 		if c.Train.Epochs > 0 {
@@ -61,7 +48,7 @@ For data in place of an experiment, it checks the one that train would make for 
 		length = progress.DescribeLength(c, length)
 		chains := ""
 		if c.Tempering.Rungs > 0 {
-			chains = fmt.Sprintf(", %d chains on %d %s", c.Tempering.Chains, c.Tempering.Rungs, plural(c.Tempering.Rungs, "rung"))
+			chains = fmt.Sprintf(", %d chains on %d %s", c.Tempering.Chains, c.Tempering.Rungs, console.Plural(c.Tempering.Rungs, "rung"))
 			if c.Tempering.Chains == experiment.AllRows {
 				chains = ", one chain for each row"
 			}
@@ -77,13 +64,6 @@ For data in place of an experiment, it checks the one that train would make for 
 	return cmd
 }
 
-func plural(n int, word string) string {
-	if n == 1 {
-		return word
-	}
-	return word + "s"
-}
-
 func newConfigExplainCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "explain FILE",
@@ -92,11 +72,11 @@ func newConfigExplainCommand() *cobra.Command {
 the line), from a flag or is the default. The output is a valid experiment file. For data in place of an experiment, it
 shows the one that train would make for them.`,
 		Example: "  coordinator config explain two-moons.yaml",
-		Args:    exactlyOneFile,
+		Args:    console.ExactlyOneFile,
 	}
-	sets := addSetFlag(cmd)
+	sets := console.AddSetFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		c, err := loadExperiment(cmd, args[0], *sets)
+		c, err := console.LoadExperiment(cmd, args[0], *sets)
 		if err != nil {
 			return err
 		}
@@ -119,7 +99,7 @@ put this line at the top of the file:
 
   # yaml-language-server: $schema=kelvin.schema.json`,
 		Example: "  coordinator config schema > kelvin.schema.json",
-		Args:    noArgs,
+		Args:    console.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			schema, err := experiment.Schema()
 			if err != nil {
@@ -139,7 +119,7 @@ func newConfigReferenceCommand() *cobra.Command {
 		Long: `Write a Markdown page for each family of components, such as energies and networks, losses and samplers, with their options,
 defaults, formulas, sources and examples. Pages with the same name are replaced.`,
 		Example: "  coordinator config reference --out docs/reference",
-		Args:    noArgs,
+		Args:    console.NoArgs,
 	}
 	cmd.Flags().StringVar(&out, "out", filepath.Join("docs", "reference"), "the folder of the pages")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
@@ -147,7 +127,7 @@ defaults, formulas, sources and examples. Pages with the same name are replaced.
 		if err != nil {
 			return err
 		}
-		return printf(cmd.OutOrStdout(), "%d pages → %s\n", pages, out)
+		return console.Printf(cmd.OutOrStdout(), "%d pages → %s\n", pages, out)
 	}
 	return cmd
 }

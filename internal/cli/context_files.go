@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
@@ -23,13 +24,13 @@ type effortFlags struct {
 	scans int
 }
 
-func (e *effortFlags) add(cmd call) {
+func (e *effortFlags) add(cmd console.Call) {
 	cmd.Flags().Uint64Var(&e.seed, "seed", sampling.Seed, "seed of the draws that a context needs")
 	cmd.Flags().IntVar(&e.scans, "scans", 0, "give each context ladders with this many measured scans (default: only where cheaper methods fail)")
 }
 
 // read returns the settings of the flags. Work that takes long shows its progress.
-func (e *effortFlags) read(cmd call) query.Effort {
+func (e *effortFlags) read(cmd console.Call) query.Effort {
 	const every = 5 * time.Second
 	shown := time.Now()
 	return query.Effort{Seed: &e.seed, Scans: e.scans, Progress: func(done, total int) {
@@ -41,7 +42,7 @@ func (e *effortFlags) read(cmd call) query.Effort {
 }
 
 // readModelContexts reads a file of contexts for a run, and prints the notes.
-func readModelContexts(cmd call, m *query.Model, path string, readings []string) (*datasets.Dataset, error) {
+func readModelContexts(cmd console.Call, m *query.Model, path string, readings []string) (*datasets.Dataset, error) {
 	if err := m.CheckContexts(true); err != nil {
 		return nil, err
 	}

@@ -12,6 +12,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -33,13 +35,13 @@ and the ladder. These commands use the checkpoints of a run's folder (--run) or 
 
 func newCutListCommand() *cobra.Command {
 	var from sourceFlags
-	var out outputFlag
+	var out console.OutputFlag
 	cmd := &cobra.Command{
 		Use: "ls NAME | --run DIR", Aliases: []string{"list"}, Short: "List the checkpoints, oldest first",
 		Example: "  coordinator checkpoint ls --run runs/two-moons\n  coordinator checkpoint ls two-moons -o jsonpath='{.items[*].step}'",
 	}
 	from.add(cmd, "")
-	out.add(cmd)
+	out.Add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		src, done, err := from.open(args)
 		if err != nil {
@@ -50,32 +52,14 @@ func newCutListCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		var list any = api.List[api.Cut]{Meta: api.Kind("CutList"), Items: mergeKept(cuts)}
+		var list any = api.List[api.Cut]{Meta: api.Kind("CutList"), Items: clustercmd.MergeKept(cuts)}
 		if from.run != "" {
 			list = runCuts(cuts)
 		}
-		return out.print(cmd.OutOrStdout(), list, cutSheet(cuts))
+		return out.Print(cmd.OutOrStdout(), list, clustercmd.CutSheet(cuts))
 	}
 	return cmd
 }
-
-// mergeKept lists a checkpoint once if it is among the last ones and also kept from before a change.
-func mergeKept(cuts []api.Cut) []api.Cut {
-	cuts = slices.Clone(cuts)
-	merged := cuts[:0]
-	for i, c := range cuts {
-		same := slices.IndexFunc(cuts[i+1:], func(later api.Cut) bool { return later.Index == c.Index && !later.Refused })
-		if isKept(c) && same >= 0 {
-			cuts[i+1+same] = c
-		} else {
-			merged = append(merged, c)
-		}
-	}
-	return merged
-}
-
-// isKept reports whether a checkpoint is kept from before a change. Earlier coordinators mark only results.
-func isKept(c api.Cut) bool { return c.Kept || c.Result }
 
 // runCut has what is known about a cut in a run's folder without reading it.
 type runCut struct {
@@ -99,31 +83,6 @@ func runCuts(cuts []api.Cut) runCutList {
 	return list
 }
 
-func cutSheet(cuts []api.Cut) func() *sheet {
-	return func() *sheet {
-		s := &sheet{header: []string{"step", "generation", "size", "parts", "age", "manifest", "note"}, wide: 1}
-		for _, c := range mergeKept(cuts) {
-			note, generation := "", "–"
-			if c.Refused {
-				note = "refused: broke the conservation laws"
-			}
-			if c.Result {
-				note = "result from before a change"
-			} else if c.Kept {
-				note = "from before the latest change"
-			}
-			if note != "" {
-				s.wide = 0
-			}
-			if c.Generation > 0 {
-				generation = fmt.Sprint(c.Generation)
-			}
-			s.row(c.Step, generation, size(float64(c.Bytes)), len(c.Parts), ago(c.At), dash(fmt.Sprintf("%.12s", c.Manifest)), note)
-		}
-		return s
-	}
-}
-
 // verdict is the result of verifying a cut.
 type verdict struct {
 	Step         int               `json:"step"`
@@ -135,7 +94,7 @@ type verdict struct {
 
 func newCutVerifyCommand() *cobra.Command {
 	var from sourceFlags
-	var out outputFlag
+	var out console.OutputFlag
 	cmd := &cobra.Command{
 		Use:   "verify NAME | --run DIR",
 		Short: "Check the hashes and the consistency of a checkpoint",
@@ -145,7 +104,7 @@ and that the replay buffer is complete. The exit code is 1 if all checkpoints ar
 	}
 	from.add(cmd, "to verify, or last (default: all)")
 	cmd.Flags().Lookup("cut").DefValue = ""
-	out.add(cmd)
+	out.Add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		step, err := from.step()
 		if err != nil {
@@ -170,7 +129,7 @@ and that the replay buffer is complete. The exit code is 1 if all checkpoints ar
 			api.Meta
 			Items []verdict `json:"items"`
 		}{api.Kind("CutVerdictList"), verdicts}
-		if err := out.print(cmd.OutOrStdout(), list, verdictSheet(verdicts)); err != nil {
+		if err := out.Print(cmd.OutOrStdout(), list, verdictSheet(verdicts)); err != nil {
 			return err
 		}
 		return allWhole(verdicts)
@@ -222,15 +181,15 @@ func verify(ctx context.Context, src remote.CutSource, steps []int) ([]verdict, 
 	return out, nil
 }
 
-func verdictSheet(verdicts []verdict) func() *sheet {
-	return func() *sheet {
-		s := &sheet{header: []string{"step", "verdict", "ladders", "walkers", "digest"}}
+func verdictSheet(verdicts []verdict) func() *console.Sheet {
+	return func() *console.Sheet {
+		s := &console.Sheet{Header: []string{"step", "verdict", "ladders", "walkers", "digest"}}
 		for _, v := range verdicts {
 			if !v.Whole {
-				s.row(v.Step, v.Problem, "–", "–", dash(fmt.Sprintf("%.12s", v.Digest)))
+				s.Row(v.Step, v.Problem, "–", "–", console.OrDash(fmt.Sprintf("%.12s", v.Digest)))
 				continue
 			}
-			s.row(v.Step, "whole", v.Conservation.Ladders, v.Conservation.Labels, fmt.Sprintf("%.12s", v.Digest))
+			s.Row(v.Step, "whole", v.Conservation.Ladders, v.Conservation.Labels, fmt.Sprintf("%.12s", v.Digest))
 		}
 		return s
 	}
@@ -250,7 +209,7 @@ func allWhole(verdicts []verdict) error {
 	case len(verdicts):
 		return fmt.Errorf("no checkpoint is whole, of %d", bad)
 	}
-	return partialError{fmt.Errorf("%d of %d checkpoints are damaged", bad, len(verdicts))}
+	return console.PartialError{Err: fmt.Errorf("%d of %d checkpoints are damaged", bad, len(verdicts))}
 }
 
 func newCutExportCommand() *cobra.Command {
@@ -267,9 +226,9 @@ manifest.json. ` + "`coordinator checkpoint restore --from`" + ` restores it.`,
 	cmd.Flags().StringVar(&out, "out", "", "the `folder`, in which others may be already")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if out == "" {
-			return flagErrorf("--out", "missing, give a folder for the checkpoint")
+			return console.FlagErrorf("--out", "missing, give a folder for the checkpoint")
 		}
-		if err := checkFolderName("--out", out); err != nil {
+		if err := console.CheckFolderName("--out", out); err != nil {
 			return err
 		}
 		cut, _, done, err := from.load(cmd, args)
@@ -281,7 +240,7 @@ manifest.json. ` + "`coordinator checkpoint restore --from`" + ` restores it.`,
 		if err != nil {
 			return err
 		}
-		return printf(cmd.OutOrStdout(), "checkpoint of step %d, digest %s → %s\n", cut.Step, digest, out)
+		return console.Printf(cmd.OutOrStdout(), "checkpoint of step %d, digest %s → %s\n", cut.Step, digest, out)
 	}
 	return cmd
 }
@@ -326,7 +285,7 @@ paused (` + "`coordinator pause NAME --wait`" + `).`,
 			return err
 		}
 		if dir == "" && !cmd.Flags().Changed("cut") {
-			return flagErrorf("--cut", "missing, want the step to go back to, or --from DIR")
+			return console.FlagErrorf("--cut", "missing, want the step to go back to, or --from DIR")
 		}
 		src, done, err := from.open(args)
 		if err != nil {
@@ -358,8 +317,8 @@ func restoreCut(ctx context.Context, w io.Writer, src remote.CutSource, step int
 	if err != nil {
 		return err
 	}
-	wasKept := slices.ContainsFunc(there, func(c api.Cut) bool { return isKept(c) && int(c.Step) == cut.Step })
-	there = slices.DeleteFunc(there, isKept) // These stay.
+	wasKept := slices.ContainsFunc(there, func(c api.Cut) bool { return clustercmd.IsKept(c) && int(c.Step) == cut.Step })
+	there = slices.DeleteFunc(there, clustercmd.IsKept) // These stay.
 	// The ladder of a kept checkpoint may have been changed since.
 	if dir != "" || wasKept {
 		for i := len(there) - 1; i >= 0; i-- { // the newest complete cut shows which training this is
@@ -380,13 +339,13 @@ func restoreCut(ctx context.Context, w io.Writer, src remote.CutSource, step int
 		}
 	}
 	if len(dropped) > 0 && !yes {
-		return usageErrorf("restoring the checkpoint of step %d deletes %s of step %s: confirm with --yes",
-			cut.Step, plural(len(dropped), "the checkpoint"), strings.Join(dropped, ", "))
+		return console.UsageErrorf("restoring the checkpoint of step %d deletes %s of step %s: confirm with --yes",
+			cut.Step, console.Plural(len(dropped), "the checkpoint"), strings.Join(dropped, ", "))
 	}
 	if err := src.Replace(ctx, cut, version); err != nil {
 		return err
 	}
-	return printf(w, "%s is at step %d; %s\n", src.Name(), cut.Step, src.HowToContinue())
+	return console.Printf(w, "%s is at step %d; %s\n", src.Name(), cut.Step, src.HowToContinue())
 }
 
 func newCutRemoveCommand() *cobra.Command {
@@ -398,20 +357,20 @@ func newCutRemoveCommand() *cobra.Command {
 towards the quota. ` + "`coordinator checkpoint ls`" + ` marks them. The last checkpoints stay. A run's folder has such copies in
 results/, which you can remove like any folder.`,
 		Example: "  coordinator checkpoint rm two-moons --cut 300",
-		Args:    exactlyOneName, ValidArgsFunction: from.cluster.complete,
+		Args:    clustercmd.ExactlyOneName, ValidArgsFunction: from.cluster.Complete,
 	}
 	cmd.Flags().StringVar(&from.cut, "cut", "", "`step` of the checkpoint to delete")
-	from.cluster.add(cmd)
+	from.cluster.Add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		step, err := from.step()
 		if err != nil || step == last {
-			return flagErrorf("--cut", "%q, want a step that `coordinator checkpoint ls %s` marks as kept from before a change", from.cut, args[0])
+			return console.FlagErrorf("--cut", "%q, want a step that `coordinator checkpoint ls %s` marks as kept from before a change", from.cut, args[0])
 		}
-		return from.cluster.with(cmd, func(ctx context.Context, c *api.Client) error {
+		return from.cluster.With(cmd, func(ctx context.Context, c *api.Client) error {
 			if err := c.DeleteCut(ctx, args[0], uint64(step), 0); err != nil {
 				return err
 			}
-			return printf(cmd.OutOrStdout(), "%s no longer keeps step %d from before a change\n", args[0], step)
+			return console.Printf(cmd.OutOrStdout(), "%s no longer keeps step %d from before a change\n", args[0], step)
 		})
 	}
 	return cmd

@@ -2,14 +2,10 @@ package cli
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"math"
-	"os"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,6 +13,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
@@ -50,20 +47,20 @@ that the notes recommend.`,
 		Example: `  coordinator data show iris.csv --set labels=species
   coordinator data show digits/ --out digits.png
   coordinator data show two-moons.yaml -o json`,
-		Args: exactlyOneFile,
+		Args: console.ExactlyOneFile,
 	}
-	sets := addSetFlag(cmd)
+	sets := console.AddSetFlag(cmd)
 	cmd.Flags().StringVar(&picture, "out", "", "of images: draw the first ones into this `file`, .png, .svg or .pdf")
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := checkOutput("--out", picture, plots.Formats()...); err != nil {
+		if err := console.CheckOutput("--out", picture, plots.Formats()...); err != nil {
 			return err
 		}
 		cfg, err := dataOf(cmd, args[0], *sets)
 		if err != nil {
 			return err
 		}
-		if !isExperiment(args[0]) && cfg.Model.Transform == "auto" && len(cfg.Data.Context) == 0 && !cfg.Flagged("data.categories") {
+		if !console.IsExperiment(args[0]) && cfg.Model.Transform == "auto" && len(cfg.Data.Context) == 0 && !cfg.Flagged("data.categories") {
 			cfg.Data.Categories = datasets.FindCategories(cfg.Data, cfg.Dir)
 		}
 		d, err := datasets.Whole(cfg.Data, cfg.Seed, cfg.Dir)
@@ -80,9 +77,9 @@ that the notes recommend.`,
 		if picture != "" {
 			fig, err := report.DataFigure(d)
 			if err != nil {
-				return flagErrorf("--out", "%w", err)
+				return console.FlagErrorf("--out", "%w", err)
 			}
-			if err := runs.SaveFigure(fig, picture, cmp.Or(formatOf(picture), "png")); err != nil {
+			if err := runs.SaveFigure(fig, picture, cmp.Or(console.FormatOf(picture), "png")); err != nil {
 				return err
 			}
 		}
@@ -92,33 +89,33 @@ that the notes recommend.`,
 		}
 		about.Dataset = cfg.Data.Dataset
 		suggested := datasets.Suggest(cfg.Data, cfg.Seed, cfg.Dir, d, about)
-		if !isExperiment(args[0]) && suggested.Path != "" {
+		if !console.IsExperiment(args[0]) && suggested.Path != "" {
 			suggested.Path = args[0] // relative to the working directory, not to the folder of the data
 		}
 		if about.Keys, err = experiment.DataLine(suggested); err != nil {
 			return err
 		}
 		if output == "json" {
-			return writeJSON(cmd.OutOrStdout(), about)
+			return console.WriteJSON(cmd.OutOrStdout(), about)
 		}
 		if err := renderData(cmd.OutOrStdout(), about); err != nil {
 			return err
 		}
 		if picture != "" {
-			if err := printf(cmd.OutOrStdout(), "%s\n", picture); err != nil {
+			if err := console.Printf(cmd.OutOrStdout(), "%s\n", picture); err != nil {
 				return err
 			}
 		}
-		return printf(cmd.OutOrStdout(), "%s\n", about.Keys)
+		return console.Printf(cmd.OutOrStdout(), "%s\n", about.Keys)
 	}
 	return cmd
 }
 
 // dataOf returns an experiment with the data section to show: from an experiment's file, or made for a data file.
-func dataOf(cmd call, path string, sets []string) (*experiment.Config, error) {
-	sets = inDataSection(sets)
-	if isExperiment(path) {
-		return loadExperiment(cmd, path, sets)
+func dataOf(cmd console.Call, path string, sets []string) (*experiment.Config, error) {
+	sets = console.InDataSection(sets)
+	if console.IsExperiment(path) {
+		return console.LoadExperiment(cmd, path, sets)
 	}
 	path = rowset.Each(path, filepath.Clean) // photos/ is a folder too
 	kind, err := datasets.KindOf(path)
@@ -133,40 +130,16 @@ func dataOf(cmd call, path string, sets []string) (*experiment.Config, error) {
 	text := fmt.Sprintf("data: {dataset: %s, path: %s}\ntrain: {steps: 1}\n", kind, strconv.Quote(name))
 	cfg, err := experiment.Parse(filepath.Join(folder, "data.yaml"), []byte(text), sets)
 	if err != nil {
-		return nil, usageError{err}
+		return nil, console.UsageError{Err: err}
 	}
 	return cfg, nil
-}
-
-func isExperiment(path string) bool {
-	ending := strings.ToLower(filepath.Ext(path))
-	return ending == ".yaml" || ending == ".yml"
-}
-
-// inDataSection adds "data." to overrides that name a key of that section without the section.
-func inDataSection(sets []string) []string {
-	has := func(t reflect.Type, key string) bool {
-		return slices.ContainsFunc(reflect.VisibleFields(t), func(f reflect.StructField) bool {
-			name, _, _ := strings.Cut(f.Tag.Get("yaml"), ",")
-			return name == key
-		})
-	}
-	out := slices.Clone(sets)
-	for i, set := range out {
-		key, _, _ := strings.Cut(set, "=")
-		key, _, _ = strings.Cut(strings.TrimSpace(key), ".")
-		if has(reflect.TypeFor[datasets.Config](), key) && !has(reflect.TypeFor[experiment.Config](), key) {
-			out[i] = "data." + set
-		}
-	}
-	return out
 }
 
 // shownColumns and shownClasses limit the output.
 const shownColumns, shownClasses = 16, 20
 
 func renderData(w io.Writer, d *datasets.Description) error {
-	if err := printf(w, "%s (%s): %d %s of shape %s\n", d.Name, d.Dataset, d.Rows, plural(d.Rows, "row"), listOf(d.Shape)); err != nil {
+	if err := console.Printf(w, "%s (%s): %d %s of shape %s\n", d.Name, d.Dataset, d.Rows, console.Plural(d.Rows, "row"), listOf(d.Shape)); err != nil {
 		return err
 	}
 	if err := renderColumns(w, d); err != nil {
@@ -175,17 +148,17 @@ func renderData(w io.Writer, d *datasets.Description) error {
 	if len(d.Classes) > 0 {
 		var parts []string
 		for i, name := range d.Classes[:min(len(d.Classes), shownClasses)] {
-			parts = append(parts, fmt.Sprintf("%s (%d)", oneLine(name), d.Counts[i]))
+			parts = append(parts, fmt.Sprintf("%s (%d)", console.OneLine(name), d.Counts[i]))
 		}
 		if more := len(d.Classes) - shownClasses; more > 0 {
 			parts = append(parts, fmt.Sprintf("and %d more", more))
 		}
-		if err := printf(w, "%d %s, with their rows: %s\n", len(d.Classes), map[bool]string{true: "class", false: "classes"}[len(d.Classes) == 1], strings.Join(parts, ", ")); err != nil {
+		if err := console.Printf(w, "%d %s, with their rows: %s\n", len(d.Classes), map[bool]string{true: "class", false: "classes"}[len(d.Classes) == 1], strings.Join(parts, ", ")); err != nil {
 			return err
 		}
 	}
 	for _, note := range d.Notes {
-		if err := printf(w, "note: %s\n", oneLine(note)); err != nil {
+		if err := console.Printf(w, "note: %s\n", console.OneLine(note)); err != nil {
 			return err
 		}
 	}
@@ -194,24 +167,6 @@ func renderData(w io.Writer, d *datasets.Description) error {
 
 // listOf writes numbers as YAML and JSON have them: [3, 8, 8].
 func listOf(v []int) string { return strings.ReplaceAll(fmt.Sprint(v), " ", ", ") }
-
-// missingData returns an error if an experiment's data file is not on this machine.
-func missingData(c *experiment.Config) error {
-	path := c.DataPath()
-	if path == "" {
-		return nil
-	}
-	if rowset.Scattered(path) {
-		if _, err := rowset.FindFiles(path, datasets.IsJunk); err != nil {
-			return fmt.Errorf("data.path: %w; a relative path starts at the folder of the experiment", err)
-		}
-		return nil
-	}
-	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("data.path: %s: no such file or folder; a relative path starts at the folder of the experiment", path)
-	}
-	return nil
-}
 
 func renderColumns(w io.Writer, d *datasets.Description) error {
 	if d.Alignment != nil {
@@ -226,7 +181,7 @@ func renderColumns(w io.Writer, d *datasets.Description) error {
 	if recorded {
 		heads = append(heads, "recorded as")
 	}
-	t := newTable(w, heads...)
+	t := console.NewTable(w, heads...)
 	shown := shownColumns
 	if len(d.Columns) > 0 { // unlike pixels, each column of a table says something else
 		shown *= 4
@@ -235,7 +190,7 @@ func renderColumns(w io.Writer, d *datasets.Description) error {
 		name := strconv.Itoa(i + 1)
 		switch {
 		case i < len(d.Columns):
-			name = oneLine(d.Columns[i])
+			name = console.OneLine(d.Columns[i])
 		case len(d.Shape) == 3:
 			name = fmt.Sprintf("%d, %d, %d", i/(d.Shape[1]*d.Shape[2]), i/d.Shape[2]%d.Shape[1], i%d.Shape[2])
 		}
@@ -255,7 +210,7 @@ func renderColumns(w io.Writer, d *datasets.Description) error {
 	rightAligned(t, 5)
 	t.Render()
 	if more := len(d.Mean) - shown; more > 0 {
-		if err := printf(w, "and %d more: -o json has them all\n", more); err != nil {
+		if err := console.Printf(w, "and %d more: -o json has them all\n", more); err != nil {
 			return err
 		}
 	}

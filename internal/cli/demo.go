@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
-	"runtime"
 
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/examples"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -30,9 +30,9 @@ func newDemoCommand() *cobra.Command {
 		Long: `Train eight narrow Gaussians on a circle on four replicas in this process. Chains travel between the Gaussians on the hot
 rungs of their ladder. You can watch this on a page in the browser, and the run's folder has a report.`,
 		Example: "  coordinator demo\n  coordinator demo --set train.steps=500 --out runs/short-demo",
-		Args:    noArgs,
+		Args:    console.NoArgs,
 	}
-	sets := addSetFlag(cmd)
+	sets := console.AddSetFlag(cmd)
 	cmd.Flags().StringVar(&out, "out", "", "the run's folder (default runs/demo, or with the next free number after it)")
 	detail.add(cmd)
 	cmd.Flags().BoolVar(&noUI, "no-ui", false, "open no page")
@@ -44,7 +44,7 @@ rungs of their ladder. You can watch this on a page in the browser, and the run'
 		}
 		cfg, err := experiment.Parse("demo.yaml", text, append(demoSettings, *sets...))
 		if err != nil {
-			return usageError{err}
+			return console.UsageError{Err: err}
 		}
 		if err := b.override(cfg); err != nil {
 			return err
@@ -57,7 +57,7 @@ rungs of their ladder. You can watch this on a page in the browser, and the run'
 		if err != nil {
 			return err
 		}
-		opts := runs.Options{Out: out, Command: append([]string{"coordinator", "demo"}, commandArgs(cmd, nil)...), Version: version(),
+		opts := runs.Options{Out: out, Command: append([]string{"coordinator", "demo"}, commandArgs(cmd, nil)...), Version: replica.Version(),
 			Backend: b.options(stderr), Progress: stderr, Show: show, Replicas: 4, Spawn: runs.SpawnGoroutine}
 		if !noUI {
 			p, live, err := openTrainingPage(anyPort, out)
@@ -66,11 +66,11 @@ rungs of their ladder. You can watch this on a page in the browser, and the run'
 			}
 			defer func() { err = errors.Join(err, p.Close()) }()
 			opts.Page = live
-			if err := printf(stderr, "watch it at %s\n", p.Link()); err != nil {
+			if err := console.Printf(stderr, "watch it at %s\n", p.Link()); err != nil {
 				return err
 			}
 			if opts.Show.Terminal {
-				browse(p.Link())
+				console.Browse(p.Link())
 			}
 		}
 		summary, err := runs.Train(cmd.Context(), cfg, opts)
@@ -80,7 +80,7 @@ rungs of their ladder. You can watch this on a page in the browser, and the run'
 		if err := printSummary(cmd, summary); err != nil {
 			return err
 		}
-		return printf(cmd.OutOrStdout(), "see it again: %s\nnext: coordinator init, for an experiment of your own\n", runlog.CommandLine("coordinator", "ui", out))
+		return console.Printf(cmd.OutOrStdout(), "see it again: %s\nnext: coordinator init, for an experiment of your own\n", runlog.CommandLine("coordinator", "ui", out))
 	}
 	return cmd
 }
@@ -93,23 +93,5 @@ func freeFolder(dir string) string {
 			return free
 		}
 		free = fmt.Sprintf("%s-%d", dir, n)
-	}
-}
-
-// browse opens a page in the browser if there is a desktop. The link is printed in any case.
-func browse(url string) {
-	var open *exec.Cmd
-	switch {
-	case runtime.GOOS == "darwin":
-		open = exec.Command("open", url)
-	case runtime.GOOS == "windows":
-		open = exec.Command("rundll32", "url.dll,FileProtocolHandler", url)
-	case os.Getenv("DISPLAY") != "" || os.Getenv("WAYLAND_DISPLAY") != "":
-		open = exec.Command("xdg-open", url)
-	default:
-		return
-	}
-	if open.Start() == nil {
-		go func() { _ = open.Wait() }() // ignore errors
 	}
 }

@@ -20,9 +20,12 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
+	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/support/certs"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/spf13/cobra"
 )
 
 // diagnosis is the result of `doctor`. Its JSON keys are stable.
@@ -73,23 +76,23 @@ func newDoctorCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "doctor",
 		Short: "Check which backends work on this machine, and how to get missing ones",
-		Args:  noArgs,
+		Args:  console.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if kind != "" {
-				return writeJSON(cmd.OutOrStdout(), probeHere(cmd.Context(), kind))
+				return console.WriteJSON(cmd.OutOrStdout(), probeHere(cmd.Context(), kind))
 			}
 			d := examine(cmd.Context(), probeApart)
 			if err := cmd.Context().Err(); err != nil {
 				return err
 			}
 			if output == "json" {
-				return writeJSON(cmd.OutOrStdout(), d)
+				return console.WriteJSON(cmd.OutOrStdout(), d)
 			}
 			d.render(cmd.OutOrStdout())
 			return nil
 		},
 	}
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.Flags().StringVar(&kind, "probe", "", "test one backend in this process")
 	if err := cmd.Flags().MarkHidden("probe"); err != nil {
 		panic(err) // cannot happen: the flag is defined above
@@ -222,15 +225,15 @@ func (d *diagnosis) judge() {
 }
 
 func (d diagnosis) render(w io.Writer) {
-	t := newTable(w)
+	t := console.NewTable(w)
 	t.AppendRow(table.Row{"system", fmt.Sprintf("%s/%s, %s", d.OS, d.Arch, d.Go)})
 	t.AppendRow(table.Row{"CPU", fmt.Sprintf("%s, %d cores", d.CPU, d.Cores)})
 	t.AppendRow(table.Row{"instruction sets", strings.Join(d.CPUFeatures, " ")})
 	if d.MemoryBytes > 0 {
 		t.AppendRow(table.Row{"memory", gigabytes(d.MemoryBytes)})
 	}
-	t.AppendRow(table.Row{"NVIDIA GPU", yesNo(d.GPU)})
-	t.AppendRow(table.Row{"built with cgo", yesNo(d.Cgo)})
+	t.AppendRow(table.Row{"NVIDIA GPU", console.YesNo(d.GPU)})
+	t.AppendRow(table.Row{"built with cgo", console.YesNo(d.Cgo)})
 	for _, name := range environment {
 		if v, ok := d.Environment[name]; ok {
 			t.AppendRow(table.Row{name, v})
@@ -245,7 +248,7 @@ func (d diagnosis) render(w io.Writer) {
 	if len(d.Plugins) > 0 {
 		renderPlugins(w, d.Plugins)
 	}
-	t = newTable(w, "backend", "works", "compile", "step", "gradient error", "")
+	t = console.NewTable(w, "backend", "works", "compile", "step", "gradient error", "")
 	for _, p := range d.Backends {
 		if p.OK {
 			t.AppendRow(table.Row{p.Kind, "yes", fmt.Sprintf("%.0f ms", p.CompileMS), fmt.Sprintf("%.0f µs", p.StepUS), fmt.Sprintf("%.1g", p.Error), ""})
@@ -303,7 +306,7 @@ const lookTimeout = 2 * time.Second
 
 // lookAtCluster reads the certificates of the current cluster's coordinators, if there is one.
 func (d *diagnosis) lookAtCluster(ctx context.Context) {
-	cluster, err := new(clusterFlags).access()
+	cluster, err := new(clustercmd.Flags).Access()
 	if err != nil || !strings.Contains(strings.Join(cluster.Endpoints, ","), "https://") {
 		return // no cluster, or one without certificates
 	}

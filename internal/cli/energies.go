@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
@@ -65,7 +66,7 @@ with several arrays, x is used, or the one given by --read array=….`,
   coordinator energies runs/two-moons/samples.npz --run runs/two-moons
   coordinator energies grid.npy --energy double_well --set h=3 -o json
   coordinator energies points.npy --model energy.onnx --gradients`,
-		Args: exactlyOneFile,
+		Args: console.ExactlyOneFile,
 	}
 	r.bind(cmd)
 	runSummarised(cmd, &r.points, r.evaluate)
@@ -73,7 +74,7 @@ with several arrays, x is used, or the one given by --read array=….`,
 }
 
 // bind gives every setting but the points its name and its default.
-func (r *energiesRequest) bind(cmd call) {
+func (r *energiesRequest) bind(cmd console.Call) {
 	f := cmd.Flags()
 	r.bindShared(cmd, "coordinates of a point, with --energy and --model (default: as in the points)", "how POINTS are read")
 	f.BoolVar(&r.asked.Gradients, "gradients", false, "write the score -∇E too")
@@ -88,15 +89,15 @@ func (r *energiesRequest) bind(cmd call) {
 }
 
 // bindSession adds the field for estimators, which must return a number.
-func (r *energiesRequest) bindSession(cmd call) {
+func (r *energiesRequest) bindSession(cmd console.Call) {
 	cmd.Flags().BoolVar(&r.asked.DespiteDoubt, "despite-doubt", false, "give log-probabilities without a reliable log Z, and say so in log_z_doubt")
 }
 
-func (r *energiesRequest) answer(cmd call) (any, error) { return r.evaluate(cmd) }
+func (r *energiesRequest) answer(cmd console.Call) (any, error) { return r.evaluate(cmd) }
 
 // evaluate writes the energies of the points, and returns their summary.
-func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
-	if err := cmp.Or(r.energy.oneOf(r.dir), checkOutput("--out", r.out, "npz", "csv"), r.product.check()); err != nil {
+func (r *energiesRequest) evaluate(cmd console.Call) (_ *energySummary, err error) {
+	if err := cmp.Or(r.energy.oneOf(r.dir), console.CheckOutput("--out", r.out, "npz", "csv"), r.product.check()); err != nil {
 		return nil, err
 	}
 	if err := r.ranking.read(cmd, r.points, r.readings); err != nil {
@@ -124,10 +125,10 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 	if err := sayUnfit(cmd.ErrOrStderr(), r.points, got); err != nil {
 		return nil, err
 	}
-	summary := summarise(callerOf(cmd), got, r.out)
+	summary := summarise(console.CallerOf(cmd), got, r.out)
 	summary.Breaches = breachNotes(got)
 	for _, note := range summary.Breaches {
-		if err := printf(cmd.ErrOrStderr(), "%s: %s\n", r.points, oneLine(note)); err != nil {
+		if err := console.Printf(cmd.ErrOrStderr(), "%s: %s\n", r.points, console.OneLine(note)); err != nil {
 			return nil, err
 		}
 	}
@@ -135,16 +136,16 @@ func (r *energiesRequest) evaluate(cmd call) (_ *energySummary, err error) {
 	if x := r.asked.Contexts; x != nil {
 		summary.Unseen = x.UnseenNotes()
 		if got.Integrals != nil {
-			summary.Contexts = new(summariseContexts(callerOf(cmd), *got.Integrals, x))
+			summary.Contexts = new(summariseContexts(console.CallerOf(cmd), *got.Integrals, x))
 		}
 	}
 	return summary, r.ranking.show(got, summary)
 }
 
 // addContexts reads the contexts of a conditional model into the request. Without --contexts they may be in the file of the points.
-func (r *energiesRequest) addContexts(cmd call, m *query.Model) (err error) {
+func (r *energiesRequest) addContexts(cmd console.Call, m *query.Model) (err error) {
 	if m.Context() == nil && r.contexts == "" || !r.asked.LogProb {
-		if err := refuseFlags(cmd, "works only with --log-prob of a conditional model", "scans", "seed"); err != nil {
+		if err := console.RefuseFlags(cmd, "works only with --log-prob of a conditional model", "scans", "seed"); err != nil {
 			return err
 		}
 	}
@@ -217,7 +218,7 @@ func writeScores(path string, s *query.Scores) error {
 
 // readPoints reads the rows of a file in their own units, and prints the notes. like is the data section of a run. A file of the same
 // format is read in the same way if possible, with the same columns, and otherwise with detected settings.
-func readPoints(cmd call, path string, readings []string, like *datasets.Config, read pointsReader) (*datasets.Dataset, error) {
+func readPoints(cmd console.Call, path string, readings []string, like *datasets.Config, read pointsReader) (*datasets.Dataset, error) {
 	return readPointsOr(cmd, path, readings, like, "x", read)
 }
 
@@ -225,7 +226,7 @@ func readPoints(cmd call, path string, readings []string, like *datasets.Config,
 type pointsReader = func(data datasets.Config, dir string) (*datasets.Dataset, error)
 
 // readPointsOr is readPoints with the array that is taken from an npz file with several.
-func readPointsOr(cmd call, path string, readings []string, like *datasets.Config, array string, read pointsReader) (*datasets.Dataset, error) {
+func readPointsOr(cmd console.Call, path string, readings []string, like *datasets.Config, array string, read pointsReader) (*datasets.Dataset, error) {
 	cfg, err := dataOf(cmd, path, readings)
 	if err != nil {
 		return nil, err
@@ -264,7 +265,7 @@ func readPointsOr(cmd call, path string, readings []string, like *datasets.Confi
 			last = err
 			continue
 		}
-		if err := printFileNotes(cmd.ErrOrStderr(), path, d.Notes); err != nil {
+		if err := console.PrintFileNotes(cmd.ErrOrStderr(), path, d.Notes); err != nil {
 			return nil, err
 		}
 		d.Name = path // as the user wrote it, for messages
@@ -275,7 +276,7 @@ func readPointsOr(cmd call, path string, readings []string, like *datasets.Confi
 
 // encodingAmong returns the values of --read that name the encoding.
 func encodingAmong(readings []string) []string {
-	return slices.DeleteFunc(inDataSection(readings), func(set string) bool { return !strings.HasPrefix(set, "data.encoding=") })
+	return slices.DeleteFunc(console.InDataSection(readings), func(set string) bool { return !strings.HasPrefix(set, "data.encoding=") })
 }
 
 // saidUnfit limits how many rows without an energy are listed.
@@ -289,12 +290,12 @@ func sayUnfit(w io.Writer, path string, s *query.Scores) error {
 		if s.Names != nil {
 			name += fmt.Sprintf(" (%.40s)", s.Names[i])
 		}
-		if err := printf(w, "%s: %s has no energy: %s\n", path, name, s.Unfit[i]); err != nil {
+		if err := console.Printf(w, "%s: %s has no energy: %s\n", path, name, s.Unfit[i]); err != nil {
 			return err
 		}
 	}
 	if more := len(rows) - saidUnfit; more > 0 {
-		return printf(w, "%s: and %d more, each with its note in the file\n", path, more)
+		return console.Printf(w, "%s: and %d more, each with its note in the file\n", path, more)
 	}
 	return nil
 }
@@ -307,7 +308,7 @@ func breachNotes(s *query.Scores) (notes []string) {
 			continue
 		}
 		if rows++; rows <= saidUnfit {
-			notes = append(notes, fmt.Sprintf("row %.40s breaks the %s %s", s.Name(i), plural(len(rules), "rule"), strings.Join(rules, "; ")))
+			notes = append(notes, fmt.Sprintf("row %.40s breaks the %s %s", s.Name(i), console.Plural(len(rules), "rule"), strings.Join(rules, "; ")))
 		}
 	}
 	if rows > saidUnfit {
@@ -386,18 +387,18 @@ func (s *energySummary) print(w io.Writer) error {
 		what = "energies and scores"
 	}
 	if s.Mean != nil {
-		t := newTable(w, "points", "mean energy", "std", "min", "max")
+		t := console.NewTable(w, "points", "mean energy", "std", "min", "max")
 		t.AppendRow([]any{s.Points, fmt.Sprintf("%.5g", *s.Mean), fmt.Sprintf("%.5g", *s.Std), fmt.Sprintf("%.5g", *s.Least), fmt.Sprintf("%.5g", *s.Largest)})
 		rightAligned(t, 5)
 		t.Render()
 	}
 	if s.MeanLogProb != nil {
-		if err := printf(w, "mean log density %.5g nats\n", *s.MeanLogProb); err != nil {
+		if err := console.Printf(w, "mean log density %.5g nats\n", *s.MeanLogProb); err != nil {
 			return err
 		}
 	}
 	if s.Contexts != nil {
-		if err := printf(w, "%s\n", wrapped("log Z(x): ", s.Contexts.Verdict)); err != nil {
+		if err := console.Printf(w, "%s\n", console.Wrap("log Z(x): ", s.Contexts.Verdict)); err != nil {
 			return err
 		}
 	}
@@ -409,33 +410,33 @@ func (s *energySummary) print(w io.Writer) error {
 		if s.Top[0].OddCell != "" {
 			heads = append(heads, "odd cell")
 		}
-		t := newTable(w, heads...)
+		t := console.NewTable(w, heads...)
 		for _, row := range s.Top {
-			cells := []any{oneLine(row.Name), fmt.Sprintf("%.5g", row.Energy)}
+			cells := []any{console.OneLine(row.Name), fmt.Sprintf("%.5g", row.Energy)}
 			if row.Outlier != nil {
 				cells = append(cells, fmt.Sprintf("%.3g", *row.Outlier))
 			}
 			if row.OddCell != "" {
-				cells = append(cells, oneLine(row.OddCell))
+				cells = append(cells, console.OneLine(row.OddCell))
 			}
 			t.AppendRow(cells)
 		}
 		t.Render()
 	}
 	if s.about != "" {
-		if err := printf(w, "%s\n", sentence(w, "", s.about)); err != nil {
+		if err := console.Printf(w, "%s\n", console.Sentence(w, "", s.about)); err != nil {
 			return err
 		}
 	}
 	if s.WithGaps > 0 {
-		if err := printf(w, "%d %s missing values: the file has the energy of the known cells, which is not compared here\n", s.WithGaps, map[bool]string{true: "row has", false: "rows have"}[s.WithGaps == 1]); err != nil {
+		if err := console.Printf(w, "%d %s missing values: the file has the energy of the known cells, which is not compared here\n", s.WithGaps, map[bool]string{true: "row has", false: "rows have"}[s.WithGaps == 1]); err != nil {
 			return err
 		}
 	}
 	if s.NotFinite > 0 {
-		if err := printf(w, "%d of %d energies are not finite\n", s.NotFinite, s.Points); err != nil {
+		if err := console.Printf(w, "%d of %d energies are not finite\n", s.NotFinite, s.Points); err != nil {
 			return err
 		}
 	}
-	return printf(w, "%s of %d %s → %s\n", what, s.Points, map[bool]string{true: "point", false: "points"}[s.Points == 1], s.Out)
+	return console.Printf(w, "%s of %d %s → %s\n", what, s.Points, map[bool]string{true: "point", false: "points"}[s.Points == 1], s.Out)
 }

@@ -3,6 +3,7 @@ package cli
 import (
 	"fmt"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
@@ -18,7 +19,7 @@ type rankingFlags struct {
 	names []string
 }
 
-func (r *rankingFlags) add(cmd call) {
+func (r *rankingFlags) add(cmd console.Call) {
 	f := cmd.Flags()
 	f.StringVar(&r.labels, "labels", "", "a `column` of POINTS with two values, the second of which marks the known outliers; prints the AUROC with which they are found")
 	f.IntVar(&r.top, "top", 0, "name this many rows with the highest energies or outlier scores, which fit the model least")
@@ -26,9 +27,9 @@ func (r *rankingFlags) add(cmd call) {
 	r.to.add(cmd)
 }
 
-func (r *rankingFlags) read(cmd call, path string, readings []string) error {
+func (r *rankingFlags) read(cmd console.Call, path string, readings []string) error {
 	if r.top < 0 {
-		return flagErrorf("--top", "%d, want 0 or more rows", r.top)
+		return console.FlagErrorf("--top", "%d, want 0 or more rows", r.top)
 	}
 	if err := r.to.read(cmd); err != nil || r.labels == "" {
 		return err
@@ -43,10 +44,10 @@ func (r *rankingFlags) read(cmd call, path string, readings []string) error {
 	}
 	d, err := datasets.Whole(cfg.Data, 0, cfg.Dir)
 	if err != nil {
-		return flagErrorf("--labels", "%w", err)
+		return console.FlagErrorf("--labels", "%w", err)
 	}
 	if r.known, r.names = d.Labels, d.ClassNames; d.Classes() != 2 {
-		return flagErrorf("--labels", "column %s has %d values, want two", r.labels, d.Classes())
+		return console.FlagErrorf("--labels", "column %s has %d values, want two", r.labels, d.Classes())
 	}
 	if r.names == nil {
 		r.names = []string{"0", "1"}
@@ -57,7 +58,7 @@ func (r *rankingFlags) read(cmd call, path string, readings []string) error {
 // show adds the ranking to the summary, and draws it.
 func (r *rankingFlags) show(s *query.Scores, into *energySummary) error {
 	if r.known != nil && len(r.known) != len(s.Energy) {
-		return flagErrorf("--labels", "column %s has %d rows with a value, and there are %d energies: want a value in each row", r.labels, len(r.known), len(s.Energy))
+		return console.FlagErrorf("--labels", "column %s has %d rows with a value, and there are %d energies: want a value in each row", r.labels, len(r.known), len(s.Energy))
 	}
 	ranking := s.Rank(r.known)
 	sets := []plots.Named{{Name: "rows", Values: ranking.Values[0]}}

@@ -1,24 +1,18 @@
 package cli
 
 import (
-	"context"
 	"crypto/x509"
-	"errors"
-	"fmt"
 	"io"
 	"log"
 	"net"
 	"net/http"
 	"net/http/httptest"
-	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/spf13/cobra"
 
-	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -36,55 +30,16 @@ func TestMistypedCommandsAreUsageErrors(t *testing.T) {
 				return
 			}
 		}
-		if exitCode(err) != exitUsage {
-			t.Errorf("%s: %v, exit code %d, want %d", strings.Join(typed, " "), err, exitCode(err), exitUsage)
+		if console.ExitCode(err) != console.ExitUsage {
+			t.Errorf("%s: %v, exit code %d, want %d", strings.Join(typed, " "), err, console.ExitCode(err), console.ExitUsage)
 		}
 	}
 	visit(newRootCommand())
 	for _, typed := range [][]string{{"zzz"}, {"certs", "zzz"}, {"backend", "lst"}, {"wait", ""}, {"k8s", "status", ""}} {
 		root := newRootCommand()
 		root.SetArgs(typed)
-		if err := root.ExecuteContext(t.Context()); exitCode(err) != exitUsage {
-			t.Errorf("%q: %v, exit code %d, want %d", typed, err, exitCode(err), exitUsage)
-		}
-	}
-}
-
-// A coordinator that cannot continue says by its exit code whether to start it again.
-func TestExitCodeOfACoordinatorThatCannotGoOn(t *testing.T) {
-	err := fmt.Errorf("serve: %w", &consensus.FatalError{Code: 75, Err: errors.New("it cannot catch up")})
-	if code := exitCode(err); code != 75 {
-		t.Errorf("exit code %d, want that of the error, 75", code)
-	}
-}
-
-// If all fail in the same way, the exit code is that of the failure. An interrupt always has its own exit code.
-func TestExitCodesOfSeveral(t *testing.T) {
-	missing, late := api.Errorf(api.NotFound, "none"), waitError{"a", "paused", 1}
-	for _, tc := range []struct {
-		name   string
-		errors []error
-		want   int
-	}{
-		{"one", []error{missing}, exitNotFound},
-		{"all missing", []error{missing, missing}, exitNotFound},
-		{"all too late", []error{late, late}, exitTimeout},
-		{"for different reasons", []error{missing, late}, exitFailure},
-		{"some", []error{nil, missing}, exitPartial},
-		{"some too late", []error{nil, late}, exitPartial},
-		{"interrupted", []error{nil, context.Canceled, context.Canceled}, exitInterrupt},
-		{"none", []error{nil, nil}, 0},
-	} {
-		names := make([]string, len(tc.errors))
-		for i := range names {
-			names[i] = string(rune('a' + i))
-		}
-		err := each(names, func(name string) error { return tc.errors[slices.Index(names, name)] })
-		if code := exitCode(err); err == nil && tc.want != 0 || err != nil && code != tc.want {
-			t.Errorf("%s: %v, exit code %d, want %d", tc.name, err, code, tc.want)
-		}
-		if failures := len(tc.errors); failures > 1 && err != nil && !errors.Is(err, context.Canceled) && !strings.Contains(err.Error(), " experiments: ") {
-			t.Errorf("%s: %v, want how many failed", tc.name, err)
+		if err := root.ExecuteContext(t.Context()); console.ExitCode(err) != console.ExitUsage {
+			t.Errorf("%q: %v, exit code %d, want %d", typed, err, console.ExitCode(err), console.ExitUsage)
 		}
 	}
 }
@@ -105,51 +60,10 @@ func TestFlagsThatAreMistakes(t *testing.T) {
 			root := newRootCommand()
 			root.SetArgs(tc.args)
 			root.SetErr(t.Output())
-			if err := root.ExecuteContext(t.Context()); exitCode(err) != exitUsage || !strings.Contains(err.Error(), tc.want) {
-				t.Errorf("%q: %v, exit code %d, want %d and %q", tc.args, err, exitCode(err), exitUsage, tc.want)
+			if err := root.ExecuteContext(t.Context()); console.ExitCode(err) != console.ExitUsage || !strings.Contains(err.Error(), tc.want) {
+				t.Errorf("%q: %v, exit code %d, want %d and %q", tc.args, err, console.ExitCode(err), console.ExitUsage, tc.want)
 			}
 		})
-	}
-}
-
-// A flag overrides the variable and the context, even with the value false.
-func TestInsecureCanBeTakenBack(t *testing.T) {
-	t.Setenv(configVariable, filepath.Join(t.TempDir(), "config.yaml"))
-	t.Setenv(serverVariable, "")
-	if _, stderr, code := execute(t.Context(), "ctx", "set", "lab", "--server", "http://lab.example:8443", "--insecure"); code != 0 {
-		t.Fatal(stderr)
-	}
-	for _, variable := range []string{"", "1"} {
-		t.Setenv("KELVIN_INSECURE", variable)
-		for flag, want := range map[string]bool{"--patience=1s": true, "--insecure": true, "--insecure=false": false} {
-			var f clusterFlags
-			cmd := &cobra.Command{}
-			f.add(cmd)
-			if err := cmd.ParseFlags([]string{flag}); err != nil {
-				t.Fatal(err)
-			}
-			if a, err := f.access(); err != nil || a.Insecure != want {
-				t.Errorf("%s, variable %q: insecure %v, %v, want %v", flag, variable, a.Insecure, err, want)
-			}
-		}
-	}
-}
-
-// The file of contexts may be a link, for example into a folder that several machines share.
-func TestContextsAreWrittenThroughALink(t *testing.T) {
-	dir := t.TempDir()
-	link, file := filepath.Join(dir, "config.yaml"), filepath.Join(dir, "shared.yaml")
-	if err := os.Symlink("shared.yaml", link); err != nil {
-		t.Skip(err)
-	}
-	t.Setenv(configVariable, link)
-	for _, name := range []string{"a", "b"} { // the first makes the file
-		if _, stderr, code := execute(t.Context(), "ctx", "set", name, "--server", "http://localhost:1"); code != 0 {
-			t.Fatal(stderr)
-		}
-		if text, err := os.ReadFile(file); err != nil || !strings.Contains(string(text), "name: "+name) {
-			t.Errorf("%s: %v, %s, want the context in the file that the link names", name, err, text)
-		}
 	}
 }
 
@@ -196,7 +110,7 @@ func TestErrorsNameTheWayOut(t *testing.T) {
 			t.Errorf("%s: %s\nwant %s", server, out.String(), want)
 		}
 	}
-	cmd := newContextCommand()
+	cmd := &cobra.Command{}
 	none := &api.Error{Code: api.Unauthorized, Message: "no token", Next: "send one as Authorization: Bearer"}
 	if got := wayOut(cmd, none); !strings.Contains(got, "--token-file") {
 		t.Errorf("no token: %s", got)

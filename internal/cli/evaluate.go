@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
@@ -44,17 +45,17 @@ Unless the experiment sets its lengths, an evaluation does at most half the work
 or with a longer --measure if log Z was not reliable. --stored prints the run's evaluation, unless it is about other weights.`,
 		Example: `  coordinator evaluate --run runs/two-moons -o json
   coordinator evaluate --run runs/two-moons --scans 50 --measure 100 --samples 500`,
-		Args: noArgs,
+		Args: console.NoArgs,
 	}
 	cmd.Flags().StringVar(&dir, "run", "", "the run's folder")
 	cmd.Flags().StringVar(&path, "path", "", "trajectory: draw the samples, and measure log Z, along earlier models of the training instead of the run's ladder")
 	cmd.Flags().BoolVar(&save, "save", false, "store the result in the run's folder, with a new report")
 	cmd.Flags().BoolVar(&stored, "stored", false, "print the stored evaluation of the run's weights, and measure nothing")
 	addLengthFlags(cmd)
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	b.add(cmd)
 	b.addParams(cmd, "instead of the run's")
-	addEvents(cmd)
+	console.AddEvents(cmd)
 	job.add(cmd, "evaluation.checkpoint in the run's folder")
 	work := func() (err error) {
 		s, err := openRunSource(cmd, dir, b)
@@ -65,7 +66,7 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 		if err := job.shareRun(s.Model, overrideSets(cmd, lengthKeys)); err != nil {
 			return err
 		}
-		feed := listenerOf(cmd).feed
+		feed := console.ListenerOf(cmd).Feed
 		feed.Phase(runlog.PhaseEvaluate, 0, 0)
 		ctx, endProgress := evaluate.ShowProgress(cmd.Context(), feed, notice.Say)
 		defer endProgress()
@@ -89,7 +90,7 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 			return printStoredEvaluation(cmd, dir, output)
 		}
 		if path != "" && path != tempering.PathTrajectory {
-			return flagErrorf("--path", "%q, give trajectory, or leave it out for the run's own ladder", path)
+			return console.FlagErrorf("--path", "%q, give trajectory, or leave it out for the run's own ladder", path)
 		}
 		return job.run(cmd, filepath.Join(dir, "evaluation.checkpoint"), b, work)
 	}
@@ -97,8 +98,8 @@ or with a longer --measure if log Z was not reliable. --stored prints the run's 
 }
 
 // tellEvaluation writes a model's figures and notes to the events.
-func tellEvaluation(cmd call, ev *evaluate.Evaluation) {
-	feed, caller := listenerOf(cmd).feed, callerOf(cmd)
+func tellEvaluation(cmd console.Call, ev *evaluate.Evaluation) {
+	feed, caller := console.ListenerOf(cmd).Feed, console.CallerOf(cmd)
 	ev = evaluate.Restate(ev, caller)
 	repeats := caller.Language != advice.Python // It has the warnings in the evaluation.
 	if c := ev.Cause; c != nil {
@@ -123,11 +124,11 @@ func tellEvaluation(cmd call, ev *evaluate.Evaluation) {
 }
 
 // printEvaluation prints an evaluation as -o says.
-func printEvaluation(cmd call, ev *evaluate.Evaluation, output string) error {
+func printEvaluation(cmd console.Call, ev *evaluate.Evaluation, output string) error {
 	w := cmd.OutOrStdout()
-	ev = evaluate.Restate(ev, callerOf(cmd))
+	ev = evaluate.Restate(ev, console.CallerOf(cmd))
 	if output != "json" {
-		return evaluationSheet(w, callerOf(cmd), ev).render(w, false)
+		return evaluationSheet(w, console.CallerOf(cmd), ev).Render(w, false)
 	}
 	text, err := ev.JSON()
 	if err != nil {
@@ -140,7 +141,7 @@ func printEvaluation(cmd call, ev *evaluate.Evaluation, output string) error {
 // printStoredEvaluation is the command with --stored.
 func printStoredEvaluation(cmd *cobra.Command, dir, output string) error {
 	measuring := slices.Concat([]string{"save", "path", "params", "set", "samples", "scans", "measure", "chains", "budget", "events"}, samplingJobFlagNames)
-	if err := refuseFlags(cmd, "does not work with --stored, which measures nothing: leave out one of the two", measuring...); err != nil {
+	if err := console.RefuseFlags(cmd, "does not work with --stored, which measures nothing: leave out one of the two", measuring...); err != nil {
 		return err
 	}
 	ev, err := query.StoredEvaluation(dir)
@@ -151,18 +152,18 @@ func printStoredEvaluation(cmd *cobra.Command, dir, output string) error {
 }
 
 // runOptions returns how the flags open a run.
-func (f *backendFlags) runOptions(cmd call) runs.OpenOptions {
+func (f *backendFlags) runOptions(cmd console.Call) runs.OpenOptions {
 	return runs.OpenOptions{Kind: f.kind, Backend: f.until(cmd), Params: f.params, WithoutRows: f.withoutRows}
 }
 
 // openRun opens a run, and prints notes about damaged cuts and the weights of --params.
-func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
+func openRun(cmd console.Call, dir string, b backendFlags) (*runs.Run, error) {
 	if k := keptFor(cmd); k != nil {
 		return k.run, nil
 	}
-	l := listenerOf(cmd)
-	l.run = dir
-	l.feed.Phase(runlog.PhaseCompile, 0, 0)
+	l := console.ListenerOf(cmd)
+	l.Run = dir
+	l.Feed.Phase(runlog.PhaseCompile, 0, 0)
 	run, err := runs.OpenRun(cmd.Context(), dir, b.runOptions(cmd))
 	if err != nil {
 		return nil, err
@@ -171,14 +172,14 @@ func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 		process.LimitGarbage()
 	}
 	for _, skipped := range run.Skipped {
-		tellNote(cmd, runlog.Note{Code: "damaged_cut", Text: fmt.Sprintf("skipped a damaged checkpoint: %v", skipped), Warning: true})
-		if err := printf(cmd.ErrOrStderr(), "skipped a damaged checkpoint: %v\n", skipped); err != nil {
+		console.TellNote(cmd, runlog.Note{Code: "damaged_cut", Text: fmt.Sprintf("skipped a damaged checkpoint: %v", skipped), Warning: true})
+		if err := console.Printf(cmd.ErrOrStderr(), "skipped a damaged checkpoint: %v\n", skipped); err != nil {
 			return nil, err
 		}
 	}
 	for _, note := range run.Notes {
-		tellNote(cmd, runlog.Note{Code: "params", Text: note})
-		if err := printf(cmd.ErrOrStderr(), "%s\n", note); err != nil {
+		console.TellNote(cmd, runlog.Note{Code: "params", Text: note})
+		if err := console.Printf(cmd.ErrOrStderr(), "%s\n", note); err != nil {
 			return nil, err
 		}
 	}
@@ -187,25 +188,25 @@ func openRun(cmd call, dir string, b backendFlags) (*runs.Run, error) {
 
 // warnOfPoorFit repeats what the evaluation of a run's weights has found, since a verdict of "mixes" could be taken for a good model. A
 // session would repeat it for every request, and leaves it out.
-func warnOfPoorFit(cmd call, m *query.Model) {
+func warnOfPoorFit(cmd console.Call, m *query.Model) {
 	if fit, w := m.PoorFit(), cmd.ErrOrStderr(); fit != "" && keptFor(cmd) == nil {
-		fmt.Fprintln(w, sentence(w, "warning: ", "the model fits its data poorly: "+fit))
+		fmt.Fprintln(w, console.Sentence(w, "warning: ", "the model fits its data poorly: "+fit))
 	}
 }
 
 // evaluationSheet has a row for each figure of a model, for the terminal w.
-func evaluationSheet(w io.Writer, c advice.Caller, ev *evaluate.Evaluation) *sheet {
-	s := &sheet{title: fmt.Sprintf("%s, step %d, on %s", ev.Name, ev.Step, ev.Backend), header: []string{"figure", "value", "remark"}}
+func evaluationSheet(w io.Writer, c advice.Caller, ev *evaluate.Evaluation) *console.Sheet {
+	s := &console.Sheet{Title: fmt.Sprintf("%s, step %d, on %s", ev.Name, ev.Step, ev.Backend), Header: []string{"figure", "value", "remark"}}
 	for _, r := range ev.Rows() {
-		s.row(r.Title, r.Value, r.Remark)
+		s.Row(r.Title, r.Value, r.Remark)
 	}
 	for _, note := range evaluate.ShownNotes(ev) {
-		s.row("note", "", short(note, 60))
+		s.Row("note", "", console.Shorten(note, 60))
 	}
 	if len(ev.SwapAccept) == 0 && ev.SamplesVerdict != "" { // else it is the ladder's
-		s.notes = append(s.notes, wrapped("samples: ", ev.SamplesVerdict))
+		s.Notes = append(s.Notes, console.Wrap("samples: ", ev.SamplesVerdict))
 	}
-	s.notes = append(s.notes, adviceLines(w, c, ev)...)
+	s.Notes = append(s.Notes, adviceLines(w, c, ev)...)
 	return s
 }
 
@@ -214,10 +215,10 @@ func evaluationSheet(w io.Writer, c advice.Caller, ev *evaluate.Evaluation) *she
 func adviceLines(w io.Writer, c advice.Caller, ev *evaluate.Evaluation) (lines []string) {
 	shown := evaluate.ShownAdvice(ev)
 	if evaluate.LeadsWithAdvice(ev) {
-		lines, shown = []string{sentence(w, "warning: ", shown[0])}, shown[1:]
+		lines, shown = []string{console.Sentence(w, "warning: ", shown[0])}, shown[1:]
 	}
 	if t := ev.Drawn(); t != nil && evaluate.FoldsVerdict(ev) {
-		lines = append(lines, sentence(w, "verdict: ", t.Final().Status().Phrase()+", see the warning above"))
+		lines = append(lines, console.Sentence(w, "verdict: ", t.Final().Status().Phrase()+", see the warning above"))
 	} else if t != nil {
 		verdict := ev.Verdict
 		if s := ev.States(); s != nil && s.Tempering == t {
@@ -225,11 +226,11 @@ func adviceLines(w io.Writer, c advice.Caller, ev *evaluate.Evaluation) (lines [
 		}
 		lines = append(lines, formatVerdict(c, t.Final(), verdict)...)
 		if ev.Diagnosis.Verdict.Problem != t.Final().Conclusion().Problem {
-			lines = append(lines, sentence(w, "log Z, from a ladder of its own: ", ev.Verdict))
+			lines = append(lines, console.Sentence(w, "log Z, from a ladder of its own: ", ev.Verdict))
 		}
 	}
 	if ev.SamplesStarts != "" {
-		lines = append(lines, sentence(w, "samples: ", ev.SamplesStarts))
+		lines = append(lines, console.Sentence(w, "samples: ", ev.SamplesStarts))
 	}
 	if ev.Fit != "" {
 		prefix := "model: "
@@ -239,18 +240,10 @@ func adviceLines(w io.Writer, c advice.Caller, ev *evaluate.Evaluation) (lines [
 		if ev.PoorFit && ev.Verdict == "" && ev.SamplesVerdict == "" {
 			prefix = "model: poor fit: "
 		}
-		lines = append(lines, sentence(w, prefix, ev.Fit))
+		lines = append(lines, console.Sentence(w, prefix, ev.Fit))
 	}
 	for _, a := range shown {
-		lines = append(lines, sentence(w, "warning: ", a))
+		lines = append(lines, console.Sentence(w, "warning: ", a))
 	}
 	return lines
-}
-
-func short(text string, n int) string {
-	r := []rune(text)
-	if len(r) <= n {
-		return text
-	}
-	return string(r[:n-1]) + "…"
 }

@@ -1,22 +1,28 @@
 package cli
 
 import (
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"net/http"
+	"os"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/messages"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -57,7 +63,7 @@ func placeOf(f experiment.Fault) place {
 
 // failures splits an error into its parts, at least one, in the words of a caller.
 func failures(cmd *cobra.Command, c advice.Caller, err error) []failure {
-	one := failure{Exit: exitCode(err), Code: codeOf(err), Text: err.Error()}
+	one := failure{Exit: console.ExitCode(err), Code: codeOf(err), Text: err.Error()}
 	if faults, is := errors.AsType[*experiment.Error](err); is {
 		all := make([]failure, len(faults.Faults))
 		for i, f := range faults.Faults {
@@ -117,20 +123,20 @@ func codeOf(err error) api.Code {
 	_, question := errors.AsType[*query.Error](err)
 	_, diverged := errors.AsType[*engine.NonFiniteError](err)
 	_, hopeless := errors.AsType[*progress.DivergedError](err)
-	switch exitCode(err) {
-	case exitUsage:
+	switch console.ExitCode(err) {
+	case console.ExitUsage:
 		return api.Invalid
-	case exitNotFound:
+	case console.ExitNotFound:
 		return api.NotFound
-	case exitConflict:
+	case console.ExitConflict:
 		return api.Conflict
-	case exitUnauthorised:
+	case console.ExitUnauthorised:
 		return api.Unauthorized
-	case exitUnavailable:
+	case console.ExitUnavailable:
 		return api.Unavailable
-	case exitTimeout:
+	case console.ExitTimeout:
 		return api.Timeout
-	case exitInterrupt:
+	case console.ExitInterrupt:
 		return codeInterrupted
 	}
 	switch {
@@ -153,23 +159,15 @@ const (
 )
 
 func addErrorsFlag(root *cobra.Command) {
-	root.PersistentFlags().String("errors", errorsText, "how errors are written: "+oneOf([]string{errorsText, errorsJSON})+", one object on each line for each thing that is wrong")
+	root.PersistentFlags().String("errors", errorsText, "how errors are written: "+console.OneOf([]string{errorsText, errorsJSON})+", one object on each line for each thing that is wrong")
 }
 
 // checkErrorsFlag refuses unknown forms.
 func checkErrorsFlag(cmd *cobra.Command) error {
-	if form := flagValue(cmd, "errors"); form != "" && form != errorsText && form != errorsJSON {
-		return flagErrorf("--errors", "%q, want %s", form, oneOf([]string{errorsText, errorsJSON}))
+	if form := console.FlagValue(cmd, "errors"); form != "" && form != errorsText && form != errorsJSON {
+		return console.FlagErrorf("--errors", "%q, want %s", form, console.OneOf([]string{errorsText, errorsJSON}))
 	}
 	return nil
-}
-
-// flagValue returns the value of a flag, "" if the command does not have it.
-func flagValue(cmd call, name string) string {
-	if f := cmd.Flags().Lookup(name); f != nil {
-		return f.Value.String()
-	}
-	return ""
 }
 
 // readForms reads the flags for the form of errors from the arguments, because parsing stops at a mistake in an earlier argument.
@@ -215,13 +213,13 @@ func printError(w io.Writer, cmd *cobra.Command, err error) {
 	if refused, is := errors.AsType[*api.Error](err); is {
 		refused.Next = wayOut(cmd, refused)
 	}
-	all := failures(cmd, callerOf(cmd), err)
+	all := failures(cmd, console.CallerOf(cmd), err)
 	switch {
-	case flagValue(cmd, "errors") == errorsJSON:
+	case console.FlagValue(cmd, "errors") == errorsJSON:
 		for _, f := range all {
 			writeObject(w, f, f.Text)
 		}
-	case flagValue(cmd, "output") == "json":
+	case console.FlagValue(cmd, "output") == "json":
 		first := all[0]
 		failed := refusal{first.Code, first.Text, first.Next, first.place, first.Meant, first.Reason, first.Remedies, nil}
 		if len(all) > 1 {
@@ -233,7 +231,7 @@ func printError(w io.Writer, cmd *cobra.Command, err error) {
 		}
 		writeObject(w, map[string]refusal{"error": failed}, err.Error())
 	default:
-		fmt.Fprintln(w, "error:", callerOf(cmd).RestateError(err.Error(), err))
+		fmt.Fprintln(w, "error:", console.CallerOf(cmd).RestateError(err.Error(), err))
 	}
 }
 
@@ -244,4 +242,32 @@ func writeObject(w io.Writer, object any, text string) {
 		raw = []byte("error: " + text)
 	}
 	fmt.Fprintln(w, string(raw))
+}
+
+// wayOut returns the flag, variable or command that helps after an error of the client, or the advice in the error itself.
+func wayOut(cmd *cobra.Command, e *api.Error) string {
+	certificate, invalid := errors.AsType[x509.CertificateInvalidError](e)
+	_, notTLS := errors.AsType[tls.RecordHeaderError](e)
+	_, stranger := errors.AsType[x509.UnknownAuthorityError](e)
+	switch {
+	case e.Code == api.Unauthorized && e.Message == messages.NoToken && e.Next == messages.SendToken:
+		return "use --token-file FILE, the variable " + api.TokenVariable + ", or `coordinator ctx set NAME --token-file FILE`"
+	case e.Code == api.Unauthorized && e.Message == messages.UnknownToken && os.Getenv(api.TokenVariable) != "" && !console.Changed(cmd, "token-file"):
+		return "it is that of the variable " + api.TokenVariable + ", which goes before a context's: unset it, or name the right one by --token-file FILE"
+	case e.Next != "" || e.Code != api.Unavailable:
+		return e.Next
+	case invalid && certificate.Reason == x509.Expired: // certs.Explain has added the way out.
+		return ""
+	case stranger:
+		return "use --ca FILE with the authority of the cluster, the ca.pem of `coordinator certs init`"
+	case errors.Is(e, http.ErrSchemeMismatch):
+		return "it speaks no TLS: use http:// in --server"
+	case errors.Is(e, messages.ErrMayWantTLS):
+		return "does it speak TLS? Then use https:// in --server, and --ca FILE"
+	case errors.Is(e, messages.ErrNotHTTP), notTLS:
+		return "is that the port of the message server? Commands want the one of `coordinator serve --listen`"
+	case e.Status == 0:
+		return "is a coordinator there? --server and `coordinator ctx set` name others"
+	}
+	return ""
 }

@@ -13,13 +13,16 @@ import (
 func TestErrorsAboutFlagsCarryThem(t *testing.T) {
 	files, err := filepath.Glob("*.go")
 	must(t, err)
-	textOnly := regexp.MustCompile(`usageErrorf\("-`)
+	below, err := filepath.Glob("*/*.go")
+	must(t, err)
+	files = append(files, below...)
+	textOnly := regexp.MustCompile(`UsageErrorf\("-`)
 	for _, file := range slices.DeleteFunc(files, func(file string) bool { return strings.HasSuffix(file, "_test.go") }) {
 		source, err := os.ReadFile(file)
 		must(t, err)
 		for line := range strings.Lines(string(source)) {
 			if textOnly.MatchString(line) && !strings.Contains(line, "fault.WithFlag(") {
-				t.Errorf("%s: want flagErrorf in %s", file, strings.TrimSpace(line))
+				t.Errorf("%s: want FlagErrorf in %s", file, strings.TrimSpace(line))
 			}
 		}
 	}

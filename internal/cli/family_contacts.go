@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 )
 
@@ -33,7 +34,7 @@ other pairs that it lacks are no contacts. If the list has no distance above the
 ` + referenceHelp,
 		Example: `  coordinator contacts --run runs/family --reference wild-type.fasta
   coordinator contacts --run runs/family --distances distances.txt --numbering residues --figure contacts.png`,
-		Args: noArgs,
+		Args: console.NoArgs,
 	}
 	r.bind(cmd)
 	runSummarised(cmd, nil, r.rank)
@@ -41,7 +42,7 @@ other pairs that it lacks are no contacts. If the list has no distance above the
 }
 
 // bind gives every setting its name and its default.
-func (r *contactsRequest) bind(cmd call) {
+func (r *contactsRequest) bind(cmd console.Call) {
 	r.bindShared(cmd, "contact-scores.csv", "the best L pairs")
 	f := cmd.Flags()
 	f.StringVar(&r.distances, "distances", "", "a `file` with the distances of pairs in a structure")
@@ -50,17 +51,17 @@ func (r *contactsRequest) bind(cmd call) {
 	f.IntVar(&r.separation, "separation", query.DefaultSeparation, "leave out pairs that are fewer positions apart")
 }
 
-func (r *contactsRequest) answer(cmd call) (any, error) { return r.rank(cmd) }
+func (r *contactsRequest) answer(cmd console.Call) (any, error) { return r.rank(cmd) }
 
 // rank writes the pairs, and returns their summary.
-func (r *contactsRequest) rank(cmd call) (_ *contactsSummary, err error) {
+func (r *contactsRequest) rank(cmd console.Call) (_ *contactsSummary, err error) {
 	s, err := r.open(cmd)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
 	asked := query.ContactsRequest{Reference: r.reference, Separation: &r.separation, DistancesName: r.distances, Numbering: r.numbering}
-	if changed(cmd, "cutoff") {
+	if console.Changed(cmd, "cutoff") {
 		asked.Cutoff = &r.cutoff
 	}
 	if r.distances != "" {
@@ -94,12 +95,12 @@ type contactsSummary struct {
 
 func (s *contactsSummary) print(w io.Writer) error {
 	if len(s.Precision) > 0 {
-		t := newTable(w, "best", "pairs", "precision")
+		t := console.NewTable(w, "best", "pairs", "precision")
 		for _, p := range s.Precision {
 			t.AppendRow([]any{p.Best, p.Pairs, fmt.Sprintf("%.3f", p.Precision)})
 		}
 		rightAligned(t, 3)
 		t.Render()
 	}
-	return printf(w, "%d %s of %s → %s\n", s.Pairs, plural(s.Pairs, "pair"), s.Numbering, s.Out)
+	return console.Printf(w, "%d %s of %s → %s\n", s.Pairs, console.Plural(s.Pairs, "pair"), s.Numbering, s.Out)
 }

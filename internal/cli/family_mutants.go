@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
@@ -40,7 +41,7 @@ If no reference was named and the first sequence does not fit the table, the fir
 			if len(args) == 0 {
 				return nil
 			}
-			return exactlyOneFile(cmd, args)
+			return console.ExactlyOneFile(cmd, args)
 		},
 	}
 	r.bind(cmd)
@@ -49,35 +50,35 @@ If no reference was named and the first sequence does not fit the table, the fir
 }
 
 // bind gives every setting but the table its name and its default.
-func (r *mutantsRequest) bind(cmd call) {
+func (r *mutantsRequest) bind(cmd console.Call) {
 	r.bindShared(cmd, "mutant-scores.csv", "a heat map of all single mutants")
 	cmd.Flags().StringArrayVar(&r.measured, "measured", nil, "a `column` of TABLE to compare the scores with (default: all with numbers); may be given several times")
 }
 
 // bindSession names the table, which is the argument of the command.
-func (r *mutantsRequest) bindSession(cmd call) {
+func (r *mutantsRequest) bindSession(cmd console.Call) {
 	cmd.Flags().StringVar(&r.table, "table", "", "file of the mutants")
 }
 
-func (r *mutantsRequest) answer(cmd call) (any, error) { return r.score(cmd) }
+func (r *mutantsRequest) answer(cmd console.Call) (any, error) { return r.score(cmd) }
 
 // readResidueTable reads a table of mutants or distances, and prints its notes.
-func readResidueTable(cmd call, path string) (*residues.Table, error) {
+func readResidueTable(cmd console.Call, path string) (*residues.Table, error) {
 	t, err := residues.ReadTable(path, "")
 	if err != nil {
 		return nil, err
 	}
-	if err := printFileNotes(cmd.ErrOrStderr(), path, t.Notes); err != nil {
+	if err := console.PrintFileNotes(cmd.ErrOrStderr(), path, t.Notes); err != nil {
 		return nil, err
 	}
 	return t, nil
 }
 
 // readTable returns nil if there is none.
-func (r *mutantsRequest) readTable(cmd call) (*residues.Table, error) {
+func (r *mutantsRequest) readTable(cmd console.Call) (*residues.Table, error) {
 	if r.table == "" {
 		if r.measured != nil {
-			return nil, flagErrorf("--measured", "names a column, want a TABLE with it")
+			return nil, console.FlagErrorf("--measured", "names a column, want a TABLE with it")
 		}
 		return nil, nil
 	}
@@ -90,14 +91,14 @@ func (r *mutantsRequest) readTable(cmd call) (*residues.Table, error) {
 	}
 	for _, name := range r.measured {
 		if !slices.Contains(t.Head, name) {
-			return nil, flagErrorf("--measured", "%s has no column %q, want one of %.200s", r.table, name, strings.Join(t.Head, ", "))
+			return nil, console.FlagErrorf("--measured", "%s has no column %q, want one of %.200s", r.table, name, strings.Join(t.Head, ", "))
 		}
 	}
 	return t, nil
 }
 
 // score writes the table with its scores, and returns their summary.
-func (r *mutantsRequest) score(cmd call) (_ *mutantsSummary, err error) {
+func (r *mutantsRequest) score(cmd console.Call) (_ *mutantsSummary, err error) {
 	t, err := r.readTable(cmd)
 	if err != nil {
 		return nil, err
@@ -186,15 +187,15 @@ func (s *mutantsSummary) print(w io.Writer) error {
 			}
 			return fmt.Sprintf("%.3f", *v)
 		}
-		t := newTable(w, "measured", "mutants", "Spearman", "of independent sites")
+		t := console.NewTable(w, "measured", "mutants", "Spearman", "of independent sites")
 		for _, c := range s.Spearman {
-			t.AppendRow([]any{oneLine(c.Measured), c.Mutants, show(c.Model), show(c.Independent)})
+			t.AppendRow([]any{console.OneLine(c.Measured), c.Mutants, show(c.Model), show(c.Independent)})
 		}
 		rightAligned(t, 4)
 		t.Render()
 	}
 	for _, reason := range s.reasons {
-		fmt.Fprintf(w, "no score for %s\n", oneLine(reason))
+		fmt.Fprintf(w, "no score for %s\n", console.OneLine(reason))
 	}
-	return printf(w, "scores of %d of %d %s of %s → %s\n", s.Scored, s.Mutants, plural(s.Mutants, "mutant"), oneLine(s.Reference), s.Out)
+	return console.Printf(w, "scores of %d of %d %s of %s → %s\n", s.Scored, s.Mutants, console.Plural(s.Mutants, "mutant"), console.OneLine(s.Reference), s.Out)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"io"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -15,7 +16,7 @@ import (
 // exportPotts writes the Potts model of a checkpoint in the format of adabmDCA or plmc, by the name of the file.
 func exportPotts(cfg *experiment.Config, cut *checkpoint.Cut, params []checkpoint.Tensor, path string) error {
 	if !cfg.Data.Aligned() || cfg.Model.Kind != "pairwise" || cfg.Model.Base == "sites" {
-		return flagErrorf("--out", "%s is for a pairwise model of aligned sequences without a base, want a name that ends in .safetensors", path)
+		return console.FlagErrorf("--out", "%s is for a pairwise model of aligned sequences without a base, want a name that ends in .safetensors", path)
 	}
 	facts, err := model.ReadFacts(cut)
 	if err != nil {
@@ -33,7 +34,7 @@ func exportPotts(cfg *experiment.Config, cut *checkpoint.Cut, params []checkpoin
 	}
 	data := parts.Data
 	if data.Space.Binary() {
-		return flagErrorf("--out", "%s is for at least three letters, want a name that ends in .safetensors", path)
+		return console.FlagErrorf("--out", "%s is for at least three letters, want a name that ends in .safetensors", path)
 	}
 	theta, err := checkpoint.FlatParams[float32](parts.Network, params)
 	if err != nil {

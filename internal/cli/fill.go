@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
@@ -50,7 +51,7 @@ have doubtful ladders, they first run again, with twice the ladders and scans. F
   coordinator fill gaps.csv --run runs/houses --interval 0.9 --out filled.csv --page filled.html
   coordinator fill digits.npy --run runs/mnist --mask lower-half.npy --draws 6 --out filled.npz --figure filled.png
   coordinator fill spins.csv --model glass.npz --set states=spins --out filled.csv`,
-		Args: exactlyOneFile,
+		Args: console.ExactlyOneFile,
 	}
 	r.bind(cmd)
 	runSummarised(cmd, &r.points, r.fill)
@@ -58,7 +59,7 @@ have doubtful ladders, they first run again, with twice the ladders and scans. F
 }
 
 // bind gives every setting but the file its name and its default.
-func (r *fillRequest) bind(cmd call) {
+func (r *fillRequest) bind(cmd console.Call) {
 	f := cmd.Flags()
 	r.bindShared(cmd, "coordinates of a row, with --energy and --model (default: as in FILE)", "how FILE is read")
 	f.StringVar(&r.mask, "mask", "", "`file` of an array with one mask for all rows or one for each: numbers are filled where it is not 0")
@@ -72,17 +73,17 @@ func (r *fillRequest) bind(cmd call) {
 	r.figure.add(cmd)
 }
 
-func (r *fillRequest) answer(cmd call) (any, error) { return r.fill(cmd) }
+func (r *fillRequest) answer(cmd console.Call) (any, error) { return r.fill(cmd) }
 
-func (r *fillRequest) check(cmd call) error {
+func (r *fillRequest) check(cmd console.Call) error {
 	if err := r.options.Validate(); err != nil {
-		return advice.WithFlag("--"+advice.KeyOf(err), usageErrorf("--%w", err))
+		return advice.WithFlag("--"+advice.KeyOf(err), console.UsageErrorf("--%w", err))
 	}
-	return cmp.Or(r.energy.oneOf(r.dir), r.product.check(), checkOutput("--out", r.out, "csv", "tsv", "txt", "parquet", "npz"), checkOutput("--page", r.page, "html"), r.figure.read(cmd))
+	return cmp.Or(r.energy.oneOf(r.dir), r.product.check(), console.CheckOutput("--out", r.out, "csv", "tsv", "txt", "parquet", "npz"), console.CheckOutput("--page", r.page, "html"), r.figure.read(cmd))
 }
 
 // fill writes the filled rows, and returns their summary.
-func (r *fillRequest) fill(cmd call) (_ *fillSummary, err error) {
+func (r *fillRequest) fill(cmd console.Call) (_ *fillSummary, err error) {
 	if err := r.check(cmd); err != nil {
 		return nil, err
 	}
@@ -125,7 +126,7 @@ func (r *fillRequest) fill(cmd call) (_ *fillSummary, err error) {
 }
 
 // readMask reads the file of --mask; nil without one.
-func (r *fillRequest) readMask(cmd call) (*datasets.Dataset, error) {
+func (r *fillRequest) readMask(cmd console.Call) (*datasets.Dataset, error) {
 	if r.mask == "" {
 		return nil, nil
 	}
@@ -217,7 +218,7 @@ func (s *fillSummary) verdict() string {
 		text = fmt.Sprintf("ESS of a row: median %.0f, lowest %.0f", *s.MedianESS, *s.LowestESS)
 	}
 	if s.Tempered > 0 {
-		text += fmt.Sprintf("; ladders for %d %s", s.Tempered, plural(s.Tempered, "row"))
+		text += fmt.Sprintf("; ladders for %d %s", s.Tempered, console.Plural(s.Tempered, "row"))
 	}
 	if n := len(s.Unreliable); n > 0 {
 		text += fmt.Sprintf("; %d %s not reliable", n, map[bool]string{true: "row is", false: "rows are"}[n == 1])
@@ -230,27 +231,27 @@ func (s *fillSummary) doubts(maxLines int) (lines []string) {
 	for _, row := range s.Unreliable[:min(len(s.Unreliable), maxLines)] {
 		name := "row " + strconv.Itoa(row.Row)
 		if row.Name != "" {
-			name += fmt.Sprintf(" (%.40s)", oneLine(row.Name))
+			name += fmt.Sprintf(" (%.40s)", console.OneLine(row.Name))
 		}
-		lines = append(lines, name+": "+oneLine(row.Why))
+		lines = append(lines, name+": "+console.OneLine(row.Why))
 	}
 	if more := len(s.Unreliable) - maxLines; more > 0 {
 		lines = append(lines, fmt.Sprintf("and %d more; -o json lists all", more))
 	}
 	if s.Empty > 0 {
-		lines = append(lines, fmt.Sprintf("%d %s without any known cell: filled from the model alone", s.Empty, plural(s.Empty, "row")))
+		lines = append(lines, fmt.Sprintf("%d %s without any known cell: filled from the model alone", s.Empty, console.Plural(s.Empty, "row")))
 	}
 	for _, name := range s.Unfilled {
-		lines = append(lines, fmt.Sprintf("column %s is not one of the model's: its empty cells stay", oneLine(name)))
+		lines = append(lines, fmt.Sprintf("column %s is not one of the model's: its empty cells stay", console.OneLine(name)))
 	}
 	return lines
 }
 
 func (s *fillSummary) print(w io.Writer) error {
 	for _, line := range append([]string{s.verdict()}, s.doubts(saidUnfit)...) {
-		if err := printf(w, "%s\n", sentence(w, "", line)); err != nil {
+		if err := console.Printf(w, "%s\n", console.Sentence(w, "", line)); err != nil {
 			return err
 		}
 	}
-	return printf(w, "%d %s in %d of %d %s → %s\n", s.Cells, plural(s.Cells, "cell"), s.RowsWithGaps, s.Rows, plural(s.Rows, "row"), s.Out)
+	return console.Printf(w, "%d %s in %d of %d %s → %s\n", s.Cells, console.Plural(s.Cells, "cell"), s.RowsWithGaps, s.Rows, console.Plural(s.Rows, "row"), s.Out)
 }

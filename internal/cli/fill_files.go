@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
@@ -18,7 +19,7 @@ import (
 
 // write writes the filled rows in the format that the name says.
 func (f *filling) write(path string) error {
-	format, s := formatOf(path), f.sheet()
+	format, s := console.FormatOf(path), f.sheet()
 	switch {
 	case format == "npz" || format == "" && f.points.Sheet == nil:
 		return runs.WriteArrays(path, f.arrays())

@@ -8,6 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 )
 
 // flagGroup is a heading in the help of a command, with the names of its flags in their order. A name may end in *.
@@ -84,7 +86,7 @@ func groupedFlags(cmd *cobra.Command) string {
 				}
 			})
 		}
-		return set.FlagUsagesWrapped(terminalWidth(os.Stdout))
+		return set.FlagUsagesWrapped(console.TerminalWidth(os.Stdout))
 	}
 	_, name, _ := strings.Cut(cmd.CommandPath(), " ")
 	groups := ""
@@ -95,7 +97,7 @@ func groupedFlags(cmd *cobra.Command) string {
 }
 
 // hideDefault keeps the help from adding a default to flags whose text explains on what it depends.
-func hideDefault(cmd call, names ...string) {
+func hideDefault(cmd console.Call, names ...string) {
 	for _, name := range names {
 		f := cmd.Flags().Lookup(name)
 		f.DefValue = "0"

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/examples"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -36,7 +37,7 @@ If a file with the same name and other content exists, nothing is written, excep
   coordinator init digits/conv --dir experiments`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 1 {
-				return usageErrorf("%d examples or files, want one: %s", len(args), cmd.UseLine())
+				return console.UsageErrorf("%d examples or files, want one: %s", len(args), cmd.UseLine())
 			}
 			return nil
 		},
@@ -44,7 +45,7 @@ If a file with the same name and other content exists, nothing is written, excep
 			return examples.Names(), cobra.ShellCompDirectiveDefault
 		},
 	}
-	sets := addSetFlag(cmd)
+	sets := console.AddSetFlag(cmd)
 	cmd.Flags().StringVar(&dir, "dir", ".", "the `folder` to write to")
 	cmd.Flags().BoolVar(&force, "force", false, "overwrite files that are there")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -54,10 +55,10 @@ If a file with the same name and other content exists, nothing is written, excep
 		switch {
 		case len(args) == 1 && !isExample(args[0]) && autoconfig.IsData(args[0]):
 			files, err = initData(cmd, args[0], *sets, dir, force)
-		case len(args) == 1 && !isExample(args[0]) && filepath.Ext(args[0]) != "" && !isExperiment(args[0]):
-			err = usageErrorf("%s: no file with data, and no example: `coordinator init` lists these", args[0])
+		case len(args) == 1 && !isExample(args[0]) && filepath.Ext(args[0]) != "" && !console.IsExperiment(args[0]):
+			err = console.UsageErrorf("%s: no file with data, and no example: `coordinator init` lists these", args[0])
 		case len(*sets) > 0:
-			err = flagErrorf("--set", "is for an experiment of your own data; give it to `coordinator train` for an example")
+			err = console.FlagErrorf("--set", "is for an experiment of your own data; give it to `coordinator train` for an example")
 		case len(args) == 1:
 			files, err = initExample(cmd, args[0], dir, force)
 		default:
@@ -66,7 +67,7 @@ If a file with the same name and other content exists, nothing is written, excep
 		if err != nil {
 			return err
 		}
-		return printf(w, "%s\nnext: %s\n", strings.Join(files, "\n"), runlog.CommandLine("coordinator", "train", files[0]))
+		return console.Printf(w, "%s\nnext: %s\n", strings.Join(files, "\n"), runlog.CommandLine("coordinator", "train", files[0]))
 	}
 	return cmd
 }
@@ -77,42 +78,42 @@ func isExample(name string) bool {
 }
 
 func listExamples(w io.Writer) error {
-	s := &sheet{header: []string{"example", "what it shows"}, notes: []string{"`coordinator init EXAMPLE` writes one, and `coordinator init FILE` one for your data"}}
+	s := &console.Sheet{Header: []string{"example", "what it shows"}, Notes: []string{"`coordinator init EXAMPLE` writes one, and `coordinator init FILE` one for your data"}}
 	for _, name := range examples.Names() {
-		s.row(name, short(examples.About(name), 110))
+		s.Row(name, console.Shorten(examples.About(name), 110))
 	}
-	return s.render(w, false)
+	return s.Render(w, false)
 }
 
 // initExample writes an example, and returns its files, the experiment first.
-func initExample(cmd call, name, dir string, force bool) ([]string, error) {
-	shadowed := autoconfig.IsData(name) && !hasExperiments(name)
+func initExample(cmd console.Call, name, dir string, force bool) ([]string, error) {
+	shadowed := autoconfig.IsData(name) && !console.HasExperiments(name)
 	files, err := examples.Write(name, dir, force)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, usageError{err}
+		return nil, console.UsageError{Err: err}
 	}
 	if err == nil && shadowed {
-		err = printf(cmd.ErrOrStderr(), "note: this is the built-in example; for your data in %s, use `coordinator init ./%[1]s`\n", name)
+		err = console.Printf(cmd.ErrOrStderr(), "note: this is the built-in example; for your data in %s, use `coordinator init ./%[1]s`\n", name)
 	}
 	return files, err
 }
 
 // initData writes the experiment for data, and returns its file.
-func initData(cmd call, path string, sets []string, dir string, force bool) ([]string, error) {
-	_, choice, err := loading{}.load(cmd, path, sets)
+func initData(cmd console.Call, path string, sets []string, dir string, force bool) ([]string, error) {
+	_, choice, err := console.Loading{}.Load(cmd, path, sets)
 	if err != nil {
 		return nil, err
 	}
 	if choice == nil {
-		return nil, usageErrorf("%s: an experiment already, want data or the name of an example", path)
+		return nil, console.UsageErrorf("%s: an experiment already, want data or the name of an example", path)
 	}
 	for _, note := range choice.Notes {
-		if err := printf(cmd.ErrOrStderr(), "note: %s\n", note); err != nil {
+		if err := console.Printf(cmd.ErrOrStderr(), "note: %s\n", note); err != nil {
 			return nil, err
 		}
 	}
-	if isInFolder(dir, path) {
-		return nil, flagErrorf("--dir", "%s is within %s, where the experiment would be taken for data: name a folder outside", dir, path)
+	if console.IsInFolder(dir, path) {
+		return nil, console.FlagErrorf("--dir", "%s is within %s, where the experiment would be taken for data: name a folder outside", dir, path)
 	}
 	text, err := choice.File(dir)
 	if err != nil {
@@ -135,7 +136,7 @@ func initData(cmd call, path string, sets []string, dir string, force bool) ([]s
 // text. The run is complete without it, so a file that cannot be written is only a note.
 func leaveExperiment(w io.Writer, choice *autoconfig.Choice) error {
 	text, err := choice.File(".")
-	if err == nil && isInFolder(".", choice.Config.Data.Path) {
+	if err == nil && console.IsInFolder(".", choice.Config.Data.Path) {
 		err = errors.New("it would lie among the data")
 	}
 	file := choice.Config.Name + ".yaml"
@@ -147,9 +148,9 @@ func leaveExperiment(w io.Writer, choice *autoconfig.Choice) error {
 		err = writeNew(file, text)
 	}
 	if err != nil {
-		return printf(w, "note: the experiment was not written (%v); `coordinator init` with --dir writes it elsewhere\n", err)
+		return console.Printf(w, "note: the experiment was not written (%v); `coordinator init` with --dir writes it elsewhere\n", err)
 	}
-	return printf(w, "the experiment is in %s, with comments\n", file)
+	return console.Printf(w, "the experiment is in %s, with comments\n", file)
 }
 
 // writeNew writes a file unless it exists. If it does and has other content, the error wraps fs.ErrExist.

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 )
 
 // expiring is a context that is cancelled, as by Ctrl-C, after a number of calls of Err.
@@ -46,8 +48,8 @@ func TestInterruptWhileMeasuring(t *testing.T) {
 			root.SetErr(&stderr)
 			root.SetArgs(append(tc.args, ladder...))
 			err := root.ExecuteContext(&expiring{t.Context(), 100})
-			if exitCode(err) != exitInterrupt || !strings.HasPrefix(err.Error(), "interrupted after ") {
-				t.Errorf("error %v, exit code %d", err, exitCode(err))
+			if console.ExitCode(err) != console.ExitInterrupt || !strings.HasPrefix(err.Error(), "interrupted after ") {
+				t.Errorf("error %v, exit code %d", err, console.ExitCode(err))
 			}
 			for _, want := range tc.stdout {
 				if !strings.Contains(stdout.String(), want) {
@@ -70,7 +72,7 @@ func TestInterruptWhileMeasuring(t *testing.T) {
 		if args[0] == "sample" {
 			want = "before the first sample: --resume continues from " + dir + "/none.npz.checkpoint\n"
 		}
-		if _, stderr, code := execute(&expiring{t.Context(), 100}, append(args, ladder...)...); code != exitInterrupt || !strings.HasSuffix(stderr, want) {
+		if _, stderr, code := execute(&expiring{t.Context(), 100}, append(args, ladder...)...); code != console.ExitInterrupt || !strings.HasSuffix(stderr, want) {
 			t.Errorf("%s: exit code %d, %s", strings.Join(args, " "), code, stderr)
 		}
 	}
@@ -120,7 +122,7 @@ backend: {kind: go}
 		t.Fatal(err)
 	}
 	stdout, stderr, code := execute(&expiring{t.Context(), 1500}, "evaluate", "--run", run)
-	if code != exitInterrupt || !strings.Contains(stderr, "error: interrupted: the figures are those that were known by then") {
+	if code != console.ExitInterrupt || !strings.Contains(stderr, "error: interrupted: the figures are those that were known by then") {
 		t.Errorf("exit code %d, %s", code, stderr)
 	}
 	if !strings.Contains(stdout, "test NLL") || !strings.Contains(stdout, "verdict: ") {

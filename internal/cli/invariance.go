@@ -6,6 +6,7 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/table"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -16,20 +17,20 @@ var errInvariance = errors.New("the scans change the distribution of a rung")
 
 // testInvariance tests the sampler and the ladder of the flags on distributions that are known
 // exactly.
-func testInvariance(cmd call, e *energyFlags, l *ladderFlags, seed uint64, flags backendFlags) (err error) {
+func testInvariance(cmd console.Call, e *energyFlags, l *ladderFlags, seed uint64, flags backendFlags) (err error) {
 	params, overrides, err := e.overrides(cmd)
 	if err != nil {
 		return err
 	}
 	if len(params) > 0 {
-		return flagErrorf("--set", "the invariance test has its own distribution, give only keys of the sampler, sampler.key=value")
+		return console.FlagErrorf("--set", "the invariance test has its own distribution, give only keys of the sampler, sampler.key=value")
 	}
 	cfg := engine.InvarianceConfig{Seed: seed}
 	if cfg.Sampler, err = sampling.SamplerConfig(overrides); err != nil {
-		return usageError{err}
+		return console.UsageError{Err: err}
 	}
 	if cfg.Sampler.IsFlow() || cfg.Sampler.Settles() {
-		return flagErrorf("--sampler", "%s does not keep a distribution, use one that does", e.sampler)
+		return console.FlagErrorf("--sampler", "%s does not keep a distribution, use one that does", e.sampler)
 	}
 	const usual = 5 // rungs
 	if !cmd.Flags().Changed("rungs") {
@@ -43,7 +44,7 @@ func testInvariance(cmd call, e *energyFlags, l *ladderFlags, seed uint64, flags
 		return err
 	}
 	if cfg.Tempering.Rungs < 2 {
-		return flagErrorf("--rungs", "%d, want at least 2", cfg.Tempering.Rungs)
+		return console.FlagErrorf("--rungs", "%d, want at least 2", cfg.Tempering.Rungs)
 	}
 	b, err := flags.open(cmd)
 	if err != nil {
@@ -62,7 +63,7 @@ func testInvariance(cmd call, e *energyFlags, l *ladderFlags, seed uint64, flags
 	if c := cfg.Tempering; c.Path == tempering.PathNoise {
 		place, places = "σ", tempering.Sigmas(places, c.SigmaMin, c.SigmaMax)
 	}
-	t := newTable(w, "rung", place, "KS distance", "p", "distribution")
+	t := console.NewTable(w, "rung", place, "KS distance", "p", "distribution")
 	t.SetTitle("%s, %s, %s path, on %s", cfg.Sampler.Kind, cfg.Tempering.Schedule, cfg.Tempering.Path, b.Kind())
 	for k, r := range report.Rungs {
 		remark := "kept"
@@ -75,5 +76,5 @@ func testInvariance(cmd call, e *energyFlags, l *ladderFlags, seed uint64, flags
 	if !report.Passed {
 		return fmt.Errorf("%w: p below %.2g, want a sampler with a Metropolis test, or smaller steps", errInvariance, report.Level)
 	}
-	return printf(w, "passed: every rung keeps its distribution, no p below %.2g\n", report.Level)
+	return console.Printf(w, "passed: every rung keeps its distribution, no p below %.2g\n", report.Level)
 }

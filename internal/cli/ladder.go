@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -26,7 +27,7 @@ type ladderFlags struct {
 
 var ladderFlagNames = []string{"tempering", "rungs", "chains", "path", "beta-min", "reference-std", "reference-mean", "reference"}
 
-func (l *ladderFlags) add(cmd call, rungs int, usage string) {
+func (l *ladderFlags) add(cmd console.Call, rungs int, usage string) {
 	f := cmd.Flags()
 	f.StringArrayVar(&l.sets, "tempering", nil, "a key of the tempering section, `key=value`, such as schedule=seo or reference=variational, not with --run; may be given several times")
 	f.IntVar(&l.rungs, "rungs", rungs, usage)
@@ -38,18 +39,18 @@ func (l *ladderFlags) add(cmd call, rungs int, usage string) {
 }
 
 // along reports whether to sample a run along its earlier models, and refuses other paths.
-func (l *ladderFlags) along(cmd call) (bool, error) {
+func (l *ladderFlags) along(cmd console.Call) (bool, error) {
 	if !cmd.Flags().Changed("path") {
 		return false, nil
 	}
 	if l.path != tempering.PathTrajectory {
-		return false, flagErrorf("--path", "%s works only with --energy and --model; with --run give trajectory, or leave it out for the run's own ladder", l.path)
+		return false, console.FlagErrorf("--path", "%s works only with --energy and --model; with --run give trajectory, or leave it out for the run's own ladder", l.path)
 	}
 	return true, nil
 }
 
 // keys returns the keys of the tempering section that the user has given. --tempering overrides flags for single keys.
-func (l *ladderFlags) keys(cmd call) (sets []string) {
+func (l *ladderFlags) keys(cmd console.Call) (sets []string) {
 	if cmd.Flags().Changed("chains") {
 		sets = append(sets, fmt.Sprintf("chains=%d", l.chains))
 	}
@@ -67,8 +68,8 @@ func (l *ladderFlags) keys(cmd call) (sets []string) {
 
 // config returns the tempering section of the flags and their defaults. usual is the number of rungs if --tempering does not
 // set them; 0 uses the section's default.
-func (l *ladderFlags) config(cmd call, usual int) (tempering.Config, error) {
-	if err := positive(map[string]int{"rungs": l.rungs, "chains": l.chains}); err != nil {
+func (l *ladderFlags) config(cmd console.Call, usual int) (tempering.Config, error) {
+	if err := console.CheckPositive(map[string]int{"rungs": l.rungs, "chains": l.chains}); err != nil {
 		return tempering.Config{}, err
 	}
 	sets := []string{fmt.Sprintf("chains=%d", l.chains)}
@@ -80,10 +81,10 @@ func (l *ladderFlags) config(cmd call, usual int) (tempering.Config, error) {
 	}
 	c, err := sampling.TemperingConfig(append(sets, l.keys(cmd)...))
 	if err != nil {
-		return c, usageError{err}
+		return c, console.UsageError{Err: err}
 	}
 	if c.Path == tempering.PathNoise && !l.noise {
-		return c, usageErrorf("path: noise needs a trained energy E(x, σ), want linear or power, or --run with such a run")
+		return c, console.UsageErrorf("path: noise needs a trained energy E(x, σ), want linear or power, or --run with such a run")
 	}
 	return c, nil
 }
@@ -97,7 +98,7 @@ type stopFlags struct {
 
 var stopFlagNames = []string{"scans", "restarts", "time", "rhat"}
 
-func (s *stopFlags) add(cmd call, scans int, usage string) {
+func (s *stopFlags) add(cmd console.Call, scans int, usage string) {
 	f := cmd.Flags()
 	f.IntVar(&s.scans, "scans", scans, usage)
 	f.Uint64Var(&s.until.Restarts, "restarts", 0, "stop when this many states have travelled from the reference to the target, over all ladders")
@@ -107,25 +108,25 @@ func (s *stopFlags) add(cmd call, scans int, usage string) {
 }
 
 // check refuses rules that can never apply.
-func (s *stopFlags) check(cmd call) error {
+func (s *stopFlags) check(cmd console.Call) error {
 	f := cmd.Flags()
 	switch {
 	case f.Changed("scans") && s.scans < 1:
-		return flagErrorf("--scans", "%d, want at least 1", s.scans)
+		return console.FlagErrorf("--scans", "%d, want at least 1", s.scans)
 	case f.Changed("restarts") && s.until.Restarts == 0:
-		return flagErrorf("--restarts", "0, want at least 1")
+		return console.FlagErrorf("--restarts", "0, want at least 1")
 	case f.Changed("time") && s.until.Time <= 0:
-		return flagErrorf("--time", "%v, want a positive time, such as 30s", s.until.Time)
+		return console.FlagErrorf("--time", "%v, want a positive time, such as 30s", s.until.Time)
 	case f.Changed("rhat") && !(s.until.RHat > 1 && !math.IsInf(s.until.RHat, 1)):
-		return flagErrorf("--rhat", "%g, want a number above 1, such as 1.01", s.until.RHat)
+		return console.FlagErrorf("--rhat", "%g, want a number above 1, such as 1.01", s.until.RHat)
 	case s.checkSerial < 0:
-		return flagErrorf("--check-serial", "%d, want 0 or more rounds", s.checkSerial)
+		return console.FlagErrorf("--check-serial", "%d, want 0 or more rounds", s.checkSerial)
 	}
 	return nil
 }
 
 // any returns the name of a stop flag that was given.
-func (s *stopFlags) any(cmd call) string {
+func (s *stopFlags) any(cmd console.Call) string {
 	for _, name := range stopFlagNames {
 		if cmd.Flags().Changed(name) {
 			return name

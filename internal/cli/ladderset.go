@@ -10,6 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -44,29 +46,29 @@ pause. Earlier checkpoints are deleted, since they have the old ladder. ` + "`co
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case cmd.Flags().Changed("rungs") == cmd.Flags().Changed("betas"):
-			return usageErrorf("want one of --rungs K and --betas β,…,1")
+			return console.UsageErrorf("want one of --rungs K and --betas β,…,1")
 		case cmd.Flags().Changed("rungs") && to.Rungs < 2, cmd.Flags().Changed("betas") && len(to.Betas) < 2:
-			return usageErrorf("a ladder of %d rungs, want at least 2", max(to.Rungs, len(to.Betas)))
+			return console.UsageErrorf("a ladder of %d rungs, want at least 2", max(to.Rungs, len(to.Betas)))
 		case cmd.Flags().Changed("betas"):
 			if _, err := tempering.LadderOf(to.Betas); err != nil {
-				return flagErrorf("--betas", "%w", err)
+				return console.FlagErrorf("--betas", "%w", err)
 			}
 		}
-		if err := checkTimeout(timeout, true); err != nil {
+		if err := clustercmd.CheckTimeout(timeout, true); err != nil {
 			return err
 		}
 		if from.run != "" && timeout > 0 {
-			return flagErrorf("--timeout", "is for an experiment's NAME, not for a run's folder")
+			return console.FlagErrorf("--timeout", "is for an experiment's NAME, not for a run's folder")
 		}
 		if from.run != "" {
 			_, cut, err := runs.SetLadder(from.run, to)
 			if err != nil {
 				return err
 			}
-			return printf(cmd.OutOrStdout(), "%s is at step %d on %d rungs; `%s` continues\n", from.run, cut.Step, max(to.Rungs, len(to.Betas)),
+			return console.Printf(cmd.OutOrStdout(), "%s is at step %d on %d rungs; `%s` continues\n", from.run, cut.Step, max(to.Rungs, len(to.Betas)),
 				runlog.CommandLine("coordinator", "train", filepath.Join(from.run, "experiment.yaml"), "--out", from.run, "--resume"))
 		}
-		return from.cluster.with(cmd, func(ctx context.Context, c *api.Client) error {
+		return from.cluster.With(cmd, func(ctx context.Context, c *api.Client) error {
 			exp, err := atRest(ctx, c, args[0], timeout, func(exp api.Experiment) (api.Experiment, error) {
 				return putLadder(ctx, c, exp, to)
 			})
@@ -75,9 +77,9 @@ pause. Earlier checkpoints are deleted, since they have the old ladder. ` + "`co
 			}
 			goesOn := "is to run"
 			if exp.Desired != api.Run {
-				goesOn = clusterSource(c, exp.Name).HowToContinue()
+				goesOn = clustercmd.OpenCuts(c, exp.Name).HowToContinue()
 			}
-			return printf(cmd.OutOrStdout(), "%s is at step %d on %d rungs, shards: %d; %s\n", exp.Name, exp.Step, max(to.Rungs, len(to.Betas)), exp.Shards, goesOn)
+			return console.Printf(cmd.OutOrStdout(), "%s is at step %d on %d rungs, shards: %d; %s\n", exp.Name, exp.Step, max(to.Rungs, len(to.Betas)), exp.Shards, goesOn)
 		})
 	}
 	return cmd
@@ -120,7 +122,7 @@ func atRest(ctx context.Context, c *api.Client, name string, timeout time.Durati
 		}
 		exp = paused
 	}
-	if exp, err = waitUntil(ctx, c, name, api.Paused, timeout, func(e api.Experiment) bool {
+	if exp, err = clustercmd.WaitUntil(ctx, c, name, api.Paused, timeout, func(e api.Experiment) bool {
 		return e.Phase == api.Paused && e.LiveReplicas == 0 // leases that end change the version too
 	}); err != nil {
 		return exp, err
@@ -133,7 +135,7 @@ func atRest(ctx context.Context, c *api.Client, name string, timeout time.Durati
 
 // putLadder gives a paused experiment and its last cut another ladder.
 func putLadder(ctx context.Context, c *api.Client, exp api.Experiment, to runs.Ladder) (api.Experiment, error) {
-	src := clusterSource(c, exp.Name)
+	src := clustercmd.OpenCuts(c, exp.Name)
 	cfg, err := src.Parse(exp)
 	if err != nil {
 		return exp, err

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -26,7 +27,7 @@ func TestLadderSetThatFails(t *testing.T) {
 		resting.Desired = tc.desired
 		f := newFakeCluster(t, map[string]any{"GET /v1/experiments/moons": resting, "PATCH /v1/experiments/moons": resting})
 		_, stderr, code := execute(t.Context(), "ladder", "set", "moons", "--rungs", "8")
-		if code != exitNotFound || strings.Contains(stderr, "stays paused") { // it has no cut
+		if code != console.ExitNotFound || strings.Contains(stderr, "stays paused") { // it has no cut
 			t.Errorf("%s: code %d, %s", tc.desired, code, stderr)
 		}
 		var asked []string
@@ -46,7 +47,7 @@ func TestLadderSetOfOneThatEnds(t *testing.T) {
 	f := newFakeCluster(t, map[string]any{"GET /v1/experiments/moons": moons(api.Running), "PATCH /v1/experiments/moons": moons(api.Running),
 		"GET /v1/watch": clusterAnswers(t)["GET /v1/watch"]})
 	_, stderr, code := execute(t.Context(), "ladder", "set", "moons", "--rungs", "8")
-	if code != exitFailure || !strings.Contains(stderr, "moons is completed, and will not be paused") {
+	if code != console.ExitFailure || !strings.Contains(stderr, "moons is completed, and will not be paused") {
 		t.Errorf("code %d, %s", code, stderr)
 	}
 	if slices.ContainsFunc(f.asked, func(line string) bool { return strings.Contains(line, `"run"`) }) {
@@ -66,7 +67,7 @@ func TestLadderSetInterruptedAtThePause(t *testing.T) {
 		}
 		return moons(api.Running)
 	})
-	if _, stderr, code := execute(ctx, "ladder", "set", "moons", "--rungs", "8"); code != exitInterrupt {
+	if _, stderr, code := execute(ctx, "ladder", "set", "moons", "--rungs", "8"); code != console.ExitInterrupt {
 		t.Errorf("code %d, %s", code, stderr)
 	}
 	if !slices.ContainsFunc(f.asked, func(line string) bool { return strings.HasSuffix(line, `{"desired":"run"}`) }) {

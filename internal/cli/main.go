@@ -1,10 +1,3 @@
-// Package cli has the commands of the program coordinator.
-//
-// Each command has a file with its name, which has its flags and texts; aliases.go has those that call another. The work is done in pkg
-// and internal. `go doc ./internal/runs` follows a training from the command to a step.
-//
-// The commands sample --run, energies, fill, mutants, contacts and evaluate ask a model: they turn flags into a request of internal/runs/query,
-// and write its result. A session, which serves Python, fills the same flags from JSON; see operations in session.go.
 package cli
 
 import (
@@ -14,8 +7,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	_ "github.com/kelvin-ebm/kelvin/internal/cli/hugepages"
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -30,7 +26,7 @@ func run(args []string) int {
 	root.SetArgs(args)
 	root.SetOut(terminal.Guard(os.Stdout))
 	root.SetErr(terminal.Guard(os.Stderr))
-	datasets.Tell(func(line string) { _ = printf(root.ErrOrStderr(), "%s\n", line) })
+	datasets.Tell(func(line string) { _ = console.Printf(root.ErrOrStderr(), "%s\n", line) })
 	cmd, err := checkCommand(root, args)
 	if err == nil {
 		cmd, err = root.ExecuteContextC(ctx)
@@ -38,7 +34,7 @@ func run(args []string) int {
 	if err != nil {
 		readForms(cmd, args)
 		printError(root.ErrOrStderr(), cmd, err)
-		return exitCode(err)
+		return console.ExitCode(err)
 	}
 	return 0
 }
@@ -61,24 +57,23 @@ The folder of a run may be an argument or --run DIR, in every command that takes
   coordinator sample --model posterior.onnx --report posterior`,
 		SilenceUsage:  true,
 		SilenceErrors: true,
-		Version:       version(),
+		Version:       replica.Version(),
 	}
 	addCommonFlags(root)
-	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return usageError{err} })
+	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return console.UsageError{Err: err} })
 	for _, g := range []struct {
 		id, title string
 		commands  []*cobra.Command
 	}{
 		{"begin", "To begin:", []*cobra.Command{newDemoCommand(), newInitCommand(), newDoctorCommand()}},
-		{"train", "Train a model:", []*cobra.Command{newTrainCommand(), withLocalResume(newResumeCommand()), newRunCommand(), newSweepCommand()}},
+		{"train", "Train a model:", []*cobra.Command{newTrainCommand(), withLocalResume(clustercmd.NewResumeCommand()), newRunCommand(), newSweepCommand()}},
 		{"use", "Use a trained model, or sample a posterior:", []*cobra.Command{newSampleCommand(), newEnergiesCommand(), newPredictCommand(), newOutliersCommand(), newProbeCommand(), newFillCommand(), newMutantsCommand(), newContactsCommand()}},
 		{"inspect", "Inspect and compare runs:", []*cobra.Command{newEvaluateCommand(), newPlotCommand(), newUICommand(), newNoteCommand(), newCompareCommand()}},
 		{"ladder", "Ladders and checkpoints:", []*cobra.Command{newTemperingCommand(), newCutCommand(), newBufferCommand(), newParamsCommand()}},
 		{"files", "Experiments and data:", []*cobra.Command{newConfigCommand(), newDataCommand(), newPlanCommand()}},
-		{"cluster", "Experiments on a cluster:", []*cobra.Command{newSubmitCommand(), newGetCommand(), newDescribeCommand(), newWatchCommand(), newLogsCommand(), newWaitCommand(), newTopCommand(),
-			newPauseCommand(), newCancelCommand(), newDeleteCommand(), newScaleCommand(), newExportCommand()}},
-		{"operate", "Run a cluster:", []*cobra.Command{newServeCommand(), newReplicasCommand(), newMembersCommand(), newTokenCommand(), newQuotaCommand(), newCertsCommand(), newBackupCommand(), newRestoreCommand(), newDebugCommand(), newContextCommand(), newLoginCommand(), newKubernetesCommand()}},
-		{"machine", "This machine, and other programs:", []*cobra.Command{newBackendCommand(), newBenchCommand(), newSessionCommand(), newChainsCommand(), newReplicaCommand(), newVersionCommand()}},
+		{"cluster", "Experiments on a cluster:", append(clustercmd.NewExperimentCommands(readSampling), newExportCommand())},
+		{"operate", "Run a cluster:", clustercmd.NewOperatorCommands(readSampling)},
+		{"machine", "This machine, and other programs:", []*cobra.Command{newBackendCommand(), newBenchCommand(), newSessionCommand(), newChainsCommand(), clustercmd.NewReplicaCommand(), newVersionCommand()}},
 	} {
 		root.AddGroup(&cobra.Group{ID: g.id, Title: g.title})
 		for _, cmd := range g.commands {
@@ -89,7 +84,7 @@ The folder of a run may be an argument or --run DIR, in every command that takes
 	pointToLocalEquivalents(root)
 	acceptBothFormsOfRuns(root)
 	groupFlags(root)
-	fitHelp(root)
+	console.FitHelp(root)
 	helpWithoutCommand(root)
 	warnOfRepeatedFlags(root)
 	root.SetHelpCommandGroupID("machine")
@@ -144,7 +139,7 @@ func warnOfRepeatedFlags(cmd *cobra.Command) {
 // helpWithoutCommand makes commands with subcommands show these if none is given. An unknown subcommand is a usage error with exit code 2.
 func helpWithoutCommand(cmd *cobra.Command) {
 	if cmd.HasSubCommands() && cmd.RunE == nil {
-		cmd.Args, cmd.RunE = noArgs, func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
+		cmd.Args, cmd.RunE = console.NoArgs, func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 	}
 	for _, sub := range cmd.Commands() {
 		helpWithoutCommand(sub)

@@ -7,6 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -31,7 +33,7 @@ func (runNotes) read(dir string) (n dashboard.Note, err error) {
 
 func (runNotes) write(dir string, n dashboard.Note) (dashboard.Note, error) {
 	if err := runs.WriteNote(dir, n); err != nil {
-		return n, usageError{err}
+		return n, console.UsageError{Err: err}
 	}
 	return runs.ReadNote(dir)
 }
@@ -52,7 +54,7 @@ func (c clusterNotes) read(name string) (dashboard.Note, error) {
 func (c clusterNotes) write(name string, n dashboard.Note) (dashboard.Note, error) {
 	n, err := n.Tidy()
 	if err != nil {
-		return n, usageError{err}
+		return n, console.UsageError{Err: err}
 	}
 	tags := api.MakeTags(n.Tags)
 	return noteOn(c.client.Patch(c.ctx, name, api.Patch{Note: &n.Text, Tags: &tags}, 0))
@@ -62,8 +64,8 @@ func (c clusterNotes) write(name string, n dashboard.Note) (dashboard.Note, erro
 func newNoteCommand() *cobra.Command {
 	var text string
 	var tags, untag []string
-	var out outputFlag
-	var cluster clusterFlags
+	var out console.OutputFlag
+	var cluster clustercmd.Flags
 	cmd := &cobra.Command{
 		Use:   "note RUN…",
 		Short: "Write a note or tags on runs, or read them",
@@ -81,15 +83,15 @@ stores them.`,
 	cmd.Flags().StringVar(&text, "text", "", `the note, in the place of the one before; "" takes it away`)
 	cmd.Flags().StringArrayVar(&tags, "tag", nil, "add this tag; may be given several times")
 	cmd.Flags().StringArrayVar(&untag, "untag", nil, "remove this tag; may be given several times")
-	out.add(cmd)
-	cluster.add(cmd)
+	out.Add(cmd)
+	cluster.Add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) == 0 {
-			return usageErrorf("no run, want folders of runs: %s", cmd.UseLine())
+			return console.UsageErrorf("no run, want folders of runs: %s", cmd.UseLine())
 		}
 		var kept notebook = runNotes{}
-		if cluster.named() {
-			client, err := cluster.open()
+		if cluster.Named() {
+			client, err := cluster.Open()
 			if err != nil {
 				return err
 			}
@@ -110,11 +112,11 @@ stores them.`,
 		var list []noted
 		for i, name := range args {
 			n := &notes[i]
-			if changed(cmd, "text") {
+			if console.Changed(cmd, "text") {
 				n.Text = text
 			}
 			n.Tags = slices.DeleteFunc(append(n.Tags, tags...), func(tag string) bool { return slices.Contains(untag, tag) })
-			if changed(cmd, "text") || len(tags)+len(untag) > 0 {
+			if console.Changed(cmd, "text") || len(tags)+len(untag) > 0 {
 				var err error
 				if *n, err = kept.write(name, *n); err != nil {
 					return err
@@ -122,10 +124,10 @@ stores them.`,
 			}
 			list = append(list, noted{name, *n})
 		}
-		return out.print(cmd.OutOrStdout(), list, func() *sheet {
-			s := &sheet{header: []string{"run", "tags", "note"}}
+		return out.Print(cmd.OutOrStdout(), list, func() *console.Sheet {
+			s := &console.Sheet{Header: []string{"run", "tags", "note"}}
 			for _, n := range list {
-				s.row(n.Run, dash(strings.Join(n.Tags, ", ")), dash(n.Text))
+				s.Row(n.Run, console.OrDash(strings.Join(n.Tags, ", ")), console.OrDash(n.Text))
 			}
 			return s
 		})

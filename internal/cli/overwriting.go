@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs/inputs"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
@@ -68,7 +69,7 @@ func checkOutputs(command string, flags *pflag.FlagSet, args []string) error {
 			continue
 		}
 		if err := read.CheckOutput(path); err != nil {
-			return flagErrorf("--"+f.Name, "%w", err)
+			return console.FlagErrorf("--"+f.Name, "%w", err)
 		}
 	}
 	return nil
@@ -81,7 +82,7 @@ func resolveOutput(command string, flags *pflag.FlagSet, f *pflag.Flag, args []s
 		return ""
 	case path != "" || f.Name != "out":
 		return path
-	case command == "fill" && formatOf(args[0]) == "npz":
+	case command == "fill" && console.FormatOf(args[0]) == "npz":
 		return "filled.npz"
 	case command == "fill":
 		return "filled.csv"
@@ -99,7 +100,7 @@ func resolveOutput(command string, flags *pflag.FlagSet, f *pflag.Flag, args []s
 func collectInputs(args, words []string) *inputs.Set {
 	read := &inputs.Set{}
 	for _, arg := range args {
-		if isFolder(arg) && !isRunFolder(arg) { // that of a flag may be for outputs too, as --data-dir is
+		if console.IsFolder(arg) && !isRunFolder(arg) { // that of a flag may be for outputs too, as --data-dir is
 			read.AddData(arg)
 		}
 	}
@@ -112,7 +113,7 @@ func collectInputs(args, words []string) *inputs.Set {
 			case path == "":
 			case isRunFolder(path):
 				read.AddRun(path)
-			case !isFolder(path):
+			case !console.IsFolder(path):
 				read.AddData(path)
 				addExperiment(read, path)
 			}
@@ -123,7 +124,7 @@ func collectInputs(args, words []string) *inputs.Set {
 
 // addExperiment adds the inputs of the experiment in a file, if it is one.
 func addExperiment(read *inputs.Set, path string) {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() || !isExperiment(path) { // a pipe can be read only once
+	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() || !console.IsExperiment(path) { // a pipe can be read only once
 		return
 	}
 	if cfg, err := experiment.Load(path, nil); err == nil {
@@ -136,5 +137,5 @@ func fillsInPlace(flags *pflag.FlagSet, table, out string) bool {
 	isPlain := !flags.Changed("draws") && !flags.Changed("interval") && !flags.Changed("mask")
 	one, errOne := os.Stat(table)
 	other, errOther := os.Stat(out)
-	return isPlain && errOne == nil && errOther == nil && os.SameFile(one, other) && slices.Contains([]string{"csv", "tsv", "txt"}, formatOf(out))
+	return isPlain && errOne == nil && errOther == nil && os.SameFile(one, other) && slices.Contains([]string{"csv", "tsv", "txt"}, console.FormatOf(out))
 }

@@ -9,10 +9,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
@@ -62,26 +65,26 @@ ends in .params. --params reads both.`,
 	cmd.Flags().StringVar(&out, "out", "", "the `file`: .safetensors, .onnx, .dat or .params")
 	cmd.Flags().StringVar(&inUse, "in-use", "", "for the Python package: write both files of the weights with which --run answers questions into this `folder`")
 	cmd.Flags().Lookup("in-use").Hidden = true
-	addEvents(cmd)
+	console.AddEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if inUse != "" {
 			return writeWeightsInUse(cmd.Context(), from.run, inUse)
 		}
 		if out == "" {
-			return flagErrorf("--out", "missing, want the safetensors file to write")
+			return console.FlagErrorf("--out", "missing, want the safetensors file to write")
 		}
 		formats := []string{"safetensors", "onnx"}
 		if !whole {
 			formats = append(formats, residues.ADABM, residues.PLMC)
 		}
-		if err := checkOutput("--out", out, formats...); err != nil {
+		if err := console.CheckOutput("--out", out, formats...); err != nil {
 			return err
 		}
-		if formatOf(out) == "onnx" {
+		if console.FormatOf(out) == "onnx" {
 			return exportONNX(cmd, from.run, out, gradient)
 		}
 		if gradient {
-			return flagErrorf("--gradient", "is an output of an ONNX file, and %s has only parameters: leave it out, or give a name that ends in .onnx", out)
+			return console.FlagErrorf("--gradient", "is an output of an ONNX file, and %s has only parameters: leave it out, or give a name that ends in .onnx", out)
 		}
 		cut, src, done, err := from.load(cmd, args)
 		if err != nil {
@@ -97,7 +100,7 @@ ends in .params. --params reads both.`,
 			return err
 		}
 		which := fmt.Sprintf("step %d", cut.Step)
-		if !changed(cmd, "cut") {
+		if !console.Changed(cmd, "cut") {
 			kept, err := src.Kept(cmd.Context())
 			if err != nil {
 				return err
@@ -116,11 +119,11 @@ ends in .params. --params reads both.`,
 			return err
 		}
 		if m.Constants == nil {
-			if err := printf(cmd.ErrOrStderr(), "without the base and the scaling of the data: %v\n", m.Why); err != nil {
+			if err := console.Printf(cmd.ErrOrStderr(), "without the base and the scaling of the data: %v\n", m.Why); err != nil {
 				return err
 			}
 		}
-		return printf(cmd.OutOrStdout(), "%d tensors, %s → %s\n", len(m.Params), which, out)
+		return console.Printf(cmd.OutOrStdout(), "%d tensors, %s → %s\n", len(m.Params), which, out)
 	}
 	return cmd
 }
@@ -128,9 +131,9 @@ ends in .params. --params reads both.`,
 // exportONNX writes the model with which the run in dir answers questions.
 func exportONNX(cmd *cobra.Command, dir, out string, withGradient bool) (err error) {
 	if dir == "" {
-		return flagErrorf("--out", "%s needs the folder of a run: fetch it with `coordinator export NAME --out DIR`, and give --run DIR", out)
+		return console.FlagErrorf("--out", "%s needs the folder of a run: fetch it with `coordinator export NAME --out DIR`, and give --run DIR", out)
 	}
-	if err := refuseFlags(cmd, "does not work with an ONNX file, which has the weights that the run uses: leave it out", "cut"); err != nil {
+	if err := console.RefuseFlags(cmd, "does not work with an ONNX file, which has the weights that the run uses: leave it out", "cut"); err != nil {
 		return err
 	}
 	s, err := openRunSource(cmd, dir, backendFlags{kind: backend.Go, withoutRows: true})
@@ -143,9 +146,9 @@ func exportONNX(cmd *cobra.Command, dir, out string, withGradient bool) (err err
 		return err
 	}
 	warnOfPoorFit(cmd, s.Model)
-	if c, doubt := callerOf(cmd), file.LogZDoubt; doubt != nil {
+	if c, doubt := console.CallerOf(cmd), file.LogZDoubt; doubt != nil {
 		text := "the file has only the energy: " + c.RestateError(doubt.Message.Spell(c.Name), doubt)
-		if err := printNotes(cmd, []runlog.Note{{Code: "log_z", Text: text, Warning: true}}); err != nil {
+		if err := console.PrintNotes(cmd, []runlog.Note{{Code: "log_z", Text: text, Warning: true}}); err != nil {
 			return err
 		}
 	}
@@ -153,7 +156,7 @@ func exportONNX(cmd *cobra.Command, dir, out string, withGradient bool) (err err
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the file computes one row after another, since the network could not be written for whole batches")
 	}
 	outputs := strings.Replace(strings.Join(file.Outputs, " and "), " and ", ", ", max(0, len(file.Outputs)-2))
-	return printf(cmd.OutOrStdout(), "%s of x, %s rows of the shape %v → %s\n", outputs, file.InputType, file.Shape, out)
+	return console.Printf(cmd.OutOrStdout(), "%s of x, %s rows of the shape %v → %s\n", outputs, file.InputType, file.Shape, out)
 }
 
 // writeWeightsInUse writes params.safetensors and model.safetensors into a folder. It opens the run as every question does, so the weights are
@@ -176,7 +179,7 @@ func writeWeightsInUse(ctx context.Context, dir, out string) (err error) {
 }
 
 func newExportCommand() *cobra.Command {
-	var cluster clusterFlags
+	var cluster clustercmd.Flags
 	var out string
 	from := sourceFlags{}
 	cmd := &cobra.Command{
@@ -192,19 +195,19 @@ result, with its evaluation and its settings. run.json lists the changes.
 
 The folder of a sampling gets its checkpoint and, once it is completed, samples.npz and for an energy a report.`,
 		Example: "  coordinator export two-moons --out runs/two-moons && coordinator evaluate --run runs/two-moons",
-		Args:    exactlyOneName, ValidArgsFunction: cluster.complete,
+		Args:    clustercmd.ExactlyOneName, ValidArgsFunction: cluster.Complete,
 	}
-	cluster.add(cmd)
+	cluster.Add(cmd)
 	cmd.Flags().StringVar(&out, "out", "", "the `folder`, new or empty (default runs/NAME)")
 	cmd.Flags().StringVar(&from.cut, "cut", "last", "`step` of the checkpoint to export")
 	noReport := false
 	cmd.Flags().BoolVar(&noReport, "no-report", false, "no report, figures and samples, and nothing is computed")
-	addEvents(cmd)
+	console.AddEvents(cmd)
 	cmd.Flags().Lookup("events").Hidden = true // for the Python package, which turns the notes into warnings
 	var b backendFlags
 	b.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if err := checkFolderName("--out", out); err != nil {
+		if err := console.CheckFolderName("--out", out); err != nil {
 			return err
 		}
 		step, err := from.step()
@@ -214,28 +217,28 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 		if out == "" {
 			out = "runs/" + args[0]
 		}
-		return cluster.with(cmd, func(ctx context.Context, c *api.Client) error {
+		return cluster.With(cmd, func(ctx context.Context, c *api.Client) error {
 			exp, err := c.Experiment(ctx, args[0])
 			if err != nil {
 				return err
 			}
 			if spec, ok := samplejob.Parse([]byte(exp.YAML)); ok {
-				return exportSampling(cmd, clusterSource(c, exp.Name), spec, step, out, !noReport)
+				return exportSampling(cmd, clustercmd.OpenCuts(c, exp.Name), spec, step, out, !noReport)
 			}
-			cut, err := remote.ExportRun(ctx, c, args[0], step, out, version(), cmd.ErrOrStderr())
+			cut, err := remote.ExportRun(ctx, c, args[0], step, out, replica.Version(), cmd.ErrOrStderr())
 			if err != nil {
 				return err
 			}
 			if cut.Experiment.Phase == api.Completed {
-				if err := concludeExport(cmd, clusterSource(c, exp.Name), cut, out, b, !noReport); ctx.Err() != nil {
+				if err := concludeExport(cmd, clustercmd.OpenCuts(c, exp.Name), cut, out, b, !noReport); ctx.Err() != nil {
 					return context.Cause(ctx)
 				} else if err != nil { // the run was exported anyway
-					if err := printf(cmd.ErrOrStderr(), "no report: %v\n", err); err != nil {
+					if err := console.Printf(cmd.ErrOrStderr(), "no report: %v\n", err); err != nil {
 						return err
 					}
 				}
 			}
-			return printf(cmd.OutOrStdout(), "%s, step %d → %s; `%s` reads it\n", args[0], cut.Step, out, runlog.CommandLine("coordinator", "evaluate", "--run", out))
+			return console.Printf(cmd.OutOrStdout(), "%s, step %d → %s; `%s` reads it\n", args[0], cut.Step, out, runlog.CommandLine("coordinator", "evaluate", "--run", out))
 		})
 	}
 	return cmd
@@ -286,8 +289,8 @@ func printConcluded(cmd *cobra.Command, dir string, ev *evaluate.Evaluation, not
 		return err
 	}
 	for _, note := range notes {
-		tellNote(cmd, runlog.Note{Code: "data", Text: "data: " + note, Warning: true})
-		if err := printf(cmd.ErrOrStderr(), "data: %s\n", note); err != nil {
+		console.TellNote(cmd, runlog.Note{Code: "data", Text: "data: " + note, Warning: true})
+		if err := console.Printf(cmd.ErrOrStderr(), "data: %s\n", note); err != nil {
 			return err
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
@@ -23,7 +24,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/training/layout"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -56,7 +56,7 @@ func newPlanCommand() *cobra.Command {
 	var replicas int
 	var stepsPerSecond float64
 	var memory, run, output string
-	var link linkSpeedFlag
+	var link console.LinkSpeedFlag
 	var stepTime time.Duration
 	var timed bool
 	var cards uint16
@@ -87,47 +87,47 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 		Example: `  coordinator plan two-moons.yaml --set tempering.placement=rung --replicas 3
   coordinator plan digits.yaml --set tempering.split=4 --device-memory 80GiB --steps-per-second 20 --run runs/digits -o json
   coordinator plan digits.yaml --set tempering.split=16 --link-speed 25Gbit --step-time 100ms`,
-		Args: exactlyOneFile,
+		Args: console.ExactlyOneFile,
 	}
-	sets := addSetFlag(cmd)
+	sets := console.AddSetFlag(cmd)
 	f := cmd.Flags()
 	f.IntVar(&replicas, "replicas", 0, "replicas, for which an experiment that sets no shards gets its layout as in submit; 0 is one for each shard")
 	f.Float64Var(&stepsPerSecond, "steps-per-second", 0, "training steps per second, for bytes per second")
 	f.StringVar(&memory, "device-memory", "", "memory of one device, such as 80GiB or 16GB: say whether it is enough")
 	f.StringVar(&run, "run", "", "the folder of a run whose "+sampling.TemperingFile+" gives the acceptance of swaps and the rungs that the barrier asks for")
 	f.BoolVar(&timed, "time", false, "time a few steps on this machine, and predict the time of a step and of the job on the replicas")
-	link.add(cmd, "for the layout and an estimate of the efficiency; on CPUs each replica counts as a machine")
+	link.Add(cmd, "for the layout and an estimate of the efficiency; on CPUs each replica counts as a machine")
 	f.Var(experiment.Duration(&stepTime, 0), "step-time", "for --link-speed: how long each replica computes in a step, such as 100ms (default: timed on this machine)")
-	addCardsFlag(cmd, &cards, strconv.Itoa(layout.UsualCards))
+	console.AddCardsFlag(cmd, &cards, strconv.Itoa(layout.UsualCards))
 	b.add(cmd)
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		switch {
 		case replicas < 0:
-			return flagErrorf("--replicas", "%d, want 0 or more", replicas)
+			return console.FlagErrorf("--replicas", "%d, want 0 or more", replicas)
 		case !(stepsPerSecond >= 0) || math.IsInf(stepsPerSecond, 1):
-			return flagErrorf("--steps-per-second", "%g, want a positive number", stepsPerSecond)
+			return console.FlagErrorf("--steps-per-second", "%g, want a positive number", stepsPerSecond)
 		case stepTime < 0 || f.Changed("step-time") && stepTime == 0:
-			return flagErrorf("--step-time", "%v, want more than 0", stepTime)
-		case stepTime > 0 && link.text == "":
-			return flagErrorf("--step-time", "%v without --link-speed, want both or neither", stepTime)
-		case link.text != "" && stepTime == 0 && f.Changed("time") && !timed:
-			return advice.WithFlag("--link-speed", usageErrorf("--link-speed with --time=false, want --step-time"))
+			return console.FlagErrorf("--step-time", "%v, want more than 0", stepTime)
+		case stepTime > 0 && link.Text == "":
+			return console.FlagErrorf("--step-time", "%v without --link-speed, want both or neither", stepTime)
+		case link.Text != "" && stepTime == 0 && f.Changed("time") && !timed:
+			return advice.WithFlag("--link-speed", console.UsageErrorf("--link-speed with --time=false, want --step-time"))
 		}
 		out := planned{StepsPerSecond: stepsPerSecond}
 		var err error
 		if memory != "" {
 			n, err := datafiles.ParseBytes(memory)
 			if err != nil {
-				return flagErrorf("--device-memory", "%w", err)
+				return console.FlagErrorf("--device-memory", "%w", err)
 			}
 			out.DeviceMemory = int(n)
 		}
-		speed, err := link.parse()
+		speed, err := link.Parse()
 		if err != nil {
 			return err
 		}
-		cfg, err := loadExperiment(cmd, args[0], *sets)
+		cfg, err := console.LoadExperiment(cmd, args[0], *sets)
 		if err != nil {
 			return err
 		}
@@ -139,7 +139,7 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 		if onGPUs {
 			on.Cards = cmp.Or(int(cards), layout.UsualCards)
 		} else if cards > 0 {
-			return flagErrorf("--gpus-per-machine", "%d in a plan for CPUs, add --backend xla:cuda", cards)
+			return console.FlagErrorf("--gpus-per-machine", "%d in a plan for CPUs, add --backend xla:cuda", cards)
 		}
 		m, choice, err := layout.Build(cmd.Context(), on, func(d model.Division) (*model.Model, error) {
 			return model.BuildWith(cfg, model.Divided(model.Own{}, d), nil)
@@ -147,7 +147,7 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 		if err != nil {
 			return err
 		}
-		if err := sayLayout(cmd, choice.Note); err != nil {
+		if err := console.PrintLayoutNote(cmd, choice.Note); err != nil {
 			return err
 		}
 		parts := m
@@ -161,10 +161,10 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			return err
 		}
 		if !f.Changed("time") {
-			timed = stepTime == 0 && (link.text != "" || cfg.Tempering.Path == tempering.PathNoise) && out.fitsHere()
+			timed = stepTime == 0 && (link.Text != "" || cfg.Tempering.Path == tempering.PathNoise) && out.fitsHere()
 		}
-		if link.text != "" && stepTime == 0 && !timed {
-			return flagErrorf("--link-speed", "the training is too large to be timed on this machine, want --step-time")
+		if link.Text != "" && stepTime == 0 && !timed {
+			return console.FlagErrorf("--link-speed", "the training is too large to be timed on this machine, want --step-time")
 		}
 		if timed {
 			out.Time, err = parts.PredictTime(cmd.Context(), b.options(cmd.ErrOrStderr()), out.Plan)
@@ -172,14 +172,14 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			case err == nil:
 			case f.Changed("time") || cmd.Context().Err() != nil:
 				return err
-			case link.text != "":
+			case link.Text != "":
 				return advice.Flagf("--link-speed", "a step cannot be timed on this machine, give --step-time: %w", err)
 			default: // plans are often made on a machine without the device, such as a login node
 				out.Time, out.NotTimed = nil, err.Error()
 			}
 		}
 		out.scale(on)
-		if link.text != "" {
+		if link.Text != "" {
 			out.estimate(speed, stepTime)
 		}
 		if len(cfg.Optimizer.Cooldown) == 0 {
@@ -190,7 +190,7 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 		out.TaskMemory = taskMemory(out.Plan)
 		out.judge(onGPUs)
 		if output == "json" {
-			return writeJSON(cmd.OutOrStdout(), out)
+			return console.WriteJSON(cmd.OutOrStdout(), out)
 		}
 		return out.render(cmd.OutOrStdout())
 	}
@@ -205,7 +205,7 @@ func (p *planned) measure(run string, parts *model.Model) (*tempering.Round, err
 	}
 	r := t.Final()
 	if got, want := len(r.Betas), parts.Config.Tempering.Rungs; got != want {
-		return nil, flagErrorf("--run", "the ladder of %s has %d rungs, want the %d of the experiment; --set tempering.rungs=%d", run, got, want, got)
+		return nil, console.FlagErrorf("--run", "the ladder of %s has %d rungs, want the %d of the experiment; --set tempering.rungs=%d", run, got, want, got)
 	}
 	p.Measured, p.Barrier, p.SuggestedRungs = filepath.Join(run, sampling.TemperingFile), r.Barrier, r.SuggestedRungs
 	return r, nil
@@ -278,12 +278,12 @@ func (p *planned) largest() plan.Replica {
 
 func (p *planned) render(w io.Writer) error {
 	fmt.Fprintf(w, "%s: %d parameters, dimension %d; %d %s on %d %s, placement %s, split %d, %d %s\n", p.Name, p.Params, p.Dim,
-		len(p.Shards), plural(len(p.Shards), "shard"), len(p.Replicas), plural(len(p.Replicas), "replica"), p.Placement, p.Split, p.Groups, plural(p.Groups, "group"))
+		len(p.Shards), console.Plural(len(p.Shards), "shard"), len(p.Replicas), console.Plural(len(p.Replicas), "replica"), p.Placement, p.Split, p.Groups, console.Plural(p.Groups, "group"))
 	if p.Standbys > 0 {
 		fmt.Fprintf(w, "%d more %s no shard: standby\n", p.Standbys, map[bool]string{true: "replica holds", false: "replicas hold"}[p.Standbys == 1])
 	}
 	if p.Data > 0 {
-		fmt.Fprintf(w, "data: %s in the memory of every replica's process\n", size(float64(p.Data)))
+		fmt.Fprintf(w, "data: %s in the memory of every replica's process\n", console.FormatSize(float64(p.Data)))
 	} else {
 		fmt.Fprintln(w, "data: mapped from their files, and shared by the processes of a machine")
 	}
@@ -299,18 +299,18 @@ func (p *planned) render(w io.Writer) error {
 		if i == 0 {
 			fmt.Fprintf(w, "averaging, every %d steps:\n", p.Every)
 		}
-		fmt.Fprintf(w, "  %s: %s to the coordinator, %s back\n", r.Format, size(float64(r.Up)), size(float64(r.Down)))
+		fmt.Fprintf(w, "  %s: %s to the coordinator, %s back\n", r.Format, console.FormatSize(float64(r.Up)), console.FormatSize(float64(r.Down)))
 	}
 	toLeads := ""
 	if p.Cut.ToLeads > 0 {
-		toLeads = size(float64(p.Cut.ToLeads)) + " to the leads, "
+		toLeads = console.FormatSize(float64(p.Cut.ToLeads)) + " to the leads, "
 	}
 	stored := ""
 	if p.Cut.Stored > p.Cut.ToCoordinator {
-		stored = ", " + size(float64(p.Cut.Stored)) + " stored"
+		stored = ", " + console.FormatSize(float64(p.Cut.Stored)) + " stored"
 	}
-	fmt.Fprintf(w, "a checkpoint: %s%s to the coordinator%s\n", toLeads, size(float64(p.Cut.ToCoordinator)), stored)
-	fmt.Fprintf(w, "the coordinator's process: ~%s with serve, ~%s with train\n", size(float64(p.Coordinator.Serve)), size(float64(p.Coordinator.Train)))
+	fmt.Fprintf(w, "a checkpoint: %s%s to the coordinator%s\n", toLeads, console.FormatSize(float64(p.Cut.ToCoordinator)), stored)
+	fmt.Fprintf(w, "the coordinator's process: ~%s with serve, ~%s with train\n", console.FormatSize(float64(p.Coordinator.Serve)), console.FormatSize(float64(p.Coordinator.Train)))
 	p.resourceLines(w)
 	p.workLines(w)
 	p.timeLines(w)
@@ -331,7 +331,7 @@ func (p *planned) render(w io.Writer) error {
 		if !*p.Fits && peakMemory(top) <= p.DeviceMemory {
 			verdict += "; a tenth of a GPU's memory is left to cuDNN"
 		}
-		return printf(w, "memory: replica %d needs ~%s, the most, of %s: %s\n", top.ID, size(float64(peakMemory(top))), size(float64(p.DeviceMemory)), verdict)
+		return console.Printf(w, "memory: replica %d needs ~%s, the most, of %s: %s\n", top.ID, console.FormatSize(float64(peakMemory(top))), console.FormatSize(float64(p.DeviceMemory)), verdict)
 	}
 	return nil
 }
@@ -356,7 +356,7 @@ func (p *planned) wireTable(w io.Writer) {
 	if p.StepsPerSecond > 0 {
 		head = append(head, fmt.Sprintf("per second, at %g steps", p.StepsPerSecond))
 	}
-	t := newTable(w, head...)
+	t := console.NewTable(w, head...)
 	for i, traffic := range p.Traffic {
 		row := table.Row{"exchange " + traffic.Exchange}
 		random := p.Placement == "rung"
@@ -364,7 +364,7 @@ func (p *planned) wireTable(w io.Writer) {
 			bytes float64
 			mean  bool
 		}{{traffic.Energies, false}, {traffic.Rows, random}, {traffic.Negatives, random}, {traffic.Theta, false}, {traffic.Gradient, false}, {traffic.Headers, random}, {traffic.Total, random}} {
-			cell := size(n.bytes)
+			cell := console.FormatSize(n.bytes)
 			if n.mean && n.bytes > 0 {
 				cell = "~" + cell
 			}
@@ -376,7 +376,7 @@ func (p *planned) wireTable(w io.Writer) {
 		}
 		row = append(row, messages)
 		if p.BytesPerSecond != nil {
-			row = append(row, size(p.BytesPerSecond[i]))
+			row = append(row, console.FormatSize(p.BytesPerSecond[i]))
 		}
 		t.AppendRow(row)
 	}
@@ -391,12 +391,4 @@ func rightAligned(t table.Writer, columns int) {
 		configs = append(configs, table.ColumnConfig{Number: i, Align: text.AlignRight, AlignHeader: text.AlignRight})
 	}
 	t.SetColumnConfigs(configs)
-}
-
-// size formats a number of bytes; 0 is a dash.
-func size(bytes float64) string {
-	if bytes == 0 {
-		return "–"
-	}
-	return runlog.FormatBytes(bytes)
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
 )
 
@@ -22,7 +23,7 @@ func (p *planned) placeLines(w io.Writer) {
 				names[part.OnGPU] = append(names[part.OnGPU], part.Name)
 			}
 		}
-		fmt.Fprintf(w, "%s on the GPU: %s; on the host: %s\n", phase, dash(strings.Join(names[true], ", ")), strings.Join(names[false], ", "))
+		fmt.Fprintf(w, "%s on the GPU: %s; on the host: %s\n", phase, console.OrDash(strings.Join(names[true], ", ")), strings.Join(names[false], ", "))
 	}
 }
 
@@ -36,7 +37,7 @@ func (p *planned) workLines(w io.Writer) {
 		fmt.Fprintf(w, "training: %d steps, ~%s gradients\n", job.Steps, magnitude(gradients))
 	}
 	for _, s := range job.Stages {
-		fmt.Fprintf(w, "evaluation, %s: %d %s of %d chains, ~%s gradients", s.Name, s.Shards, plural(s.Shards, "shard"), s.Rows, magnitude(s.Gradients))
+		fmt.Fprintf(w, "evaluation, %s: %d %s of %d chains, ~%s gradients", s.Name, s.Shards, console.Plural(s.Shards, "shard"), s.Rows, magnitude(s.Gradients))
 		if s.MaxGradients > s.Gradients {
 			fmt.Fprintf(w, ", up to %s if it mixes slowly", magnitude(s.MaxGradients))
 		}

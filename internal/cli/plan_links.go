@@ -5,6 +5,8 @@ import (
 	"io"
 	"strings"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 )
 
 // estimate computes the efficiency on links with a speed in bits a second. computing is the time of a step on each replica; 0 takes the
@@ -20,7 +22,7 @@ func (p *planned) estimate(speed float64, computing time.Duration) {
 // linkLines prints the busiest link and the efficiency.
 func (p *planned) linkLines(w io.Writer) {
 	if l := p.Links; l.Bytes > 0 {
-		fmt.Fprintf(w, "busiest link: %s, ~%s a step, %.2g times the parameters\n", l.Busiest, size(l.Bytes), l.Bytes/float64(4*p.Params))
+		fmt.Fprintf(w, "busiest link: %s, ~%s a step, %.2g times the parameters\n", l.Busiest, console.FormatSize(l.Bytes), l.Bytes/float64(4*p.Params))
 	}
 	e := p.Efficiency
 	if e == nil {

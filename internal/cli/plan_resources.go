@@ -3,8 +3,8 @@ package cli
 import (
 	"fmt"
 	"io"
-	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -32,46 +32,26 @@ func planFolder(parts *model.Model, p *plan.Plan) plannedFolder {
 	return f
 }
 
-const (
-	gibibyte = 1 << 30
-	// memoryHeadroom covers the error of the estimates, see "Memory of processes" in docs/benchmarks/cluster.md.
-	memoryHeadroom = 1.25
-)
-
-// memoryRequest returns the whole GiB to request for a process with an estimate in bytes.
-func memoryRequest(estimate int) int {
-	return int(math.Ceil(memoryHeadroom * float64(estimate) / gibibyte))
-}
-
 // taskMemory returns the bytes to request for each task of run, or for each of its GPUs. A single task trains without replicas.
 func taskMemory(p *plan.Plan) int {
-	trainer := largestReplica(p)
+	trainer := plan.LargestReplica(p)
 	if len(p.Replicas)+p.Standbys == 1 {
 		trainer = p.Alone
 	}
-	return gibibyte * memoryRequest(trainer+p.Coordinator.Train)
-}
-
-// largestReplica returns the bytes of the largest process among the replicas of a plan.
-func largestReplica(p *plan.Plan) int {
-	largest := 0
-	for _, r := range p.Replicas {
-		largest = max(largest, r.Process)
-	}
-	return largest
+	return plan.GiB * plan.RequestMemory(trainer+p.Coordinator.Train)
 }
 
 // resourceLines prints what a batch job must ask for.
 func (p *planned) resourceLines(w io.Writer) {
-	if p.Alone > 0 && p.Alone < largestReplica(p.Plan) {
-		fmt.Fprintf(w, "one process without replicas: ~%s\n", size(float64(p.Alone)))
+	if p.Alone > 0 && p.Alone < plan.LargestReplica(p.Plan) {
+		fmt.Fprintf(w, "one process without replicas: ~%s\n", console.FormatSize(float64(p.Alone)))
 	}
 	f := p.Folder
 	fmt.Fprintf(w, "the run's folder: ~%s (checkpoints %s, trajectory %s, model %s), and up to %s while a checkpoint is written\n",
-		size(float64(f.Total)), size(float64(f.Checkpoints)), size(float64(f.Trajectory)), size(float64(f.Model)), size(float64(f.Peak)))
+		console.FormatSize(float64(f.Total)), console.FormatSize(float64(f.Checkpoints)), console.FormatSize(float64(f.Trajectory)), console.FormatSize(float64(f.Model)), console.FormatSize(float64(f.Peak)))
 	each := ""
 	if p.cards > 0 {
 		each = " for each of its GPUs"
 	}
-	fmt.Fprintf(w, "to request for each task of run: %dG of memory%s\n", p.TaskMemory/gibibyte, each)
+	fmt.Fprintf(w, "to request for each task of run: %dG of memory%s\n", p.TaskMemory/plan.GiB, each)
 }

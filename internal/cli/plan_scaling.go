@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
 	"github.com/kelvin-ebm/kelvin/internal/training/layout"
 )
@@ -34,7 +35,7 @@ func (p *planned) scalingLines(w io.Writer) {
 		basis = "timed for such a machine in each replica"
 	}
 	if n := len(p.Replicas); s.Step > 0 {
-		fmt.Fprintf(w, "the mean step on %d %s in %s: ~%s ms", n, plural(n, "GPU"), s.Precision, twoDigits(1000*s.Step))
+		fmt.Fprintf(w, "the mean step on %d %s in %s: ~%s ms", n, console.Plural(n, "GPU"), s.Precision, twoDigits(1000*s.Step))
 		if n > 1 {
 			fmt.Fprintf(w, ", efficiency ~%s %%, with %d in a machine", twoDigits(100*s.Speedup/float64(n)), p.cards)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/table"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine/plan"
 )
 
@@ -53,7 +54,7 @@ func (p *planned) shardTable(w io.Writer) {
 	for _, s := range p.Shards {
 		kinds = append(kinds, plan.Shard{Rungs: s.Rungs, Rows: s.Rows, Lead: s.Lead})
 	}
-	t := newTable(w, "shard", "group", "rungs", "ladders", "chains", "replica")
+	t := console.NewTable(w, "shard", "group", "rungs", "ladders", "chains", "replica")
 	for _, alike := range groupAlike(kinds) {
 		var ids, groups, ladders, replicas [][2]int
 		for _, i := range alike {
@@ -84,14 +85,14 @@ func (p *planned) memoryTable(w io.Writer) {
 		m := r.Memory
 		var row []any
 		for _, n := range []int{m.Parameters, m.Optimizer, m.Average, m.Chains, m.Pool, m.Inputs} {
-			row = append(row, size(float64(n)))
+			row = append(row, console.FormatSize(float64(n)))
 		}
 		for _, n := range []int{m.Workspace, m.Total, r.Evaluation, r.Process} {
-			row = append(row, "~"+size(float64(n)))
+			row = append(row, "~"+console.FormatSize(float64(n)))
 		}
-		rows = append(rows, [figures]any(append(row, size(r.Sent), size(r.Received))))
+		rows = append(rows, [figures]any(append(row, console.FormatSize(r.Sent), console.FormatSize(r.Received))))
 	}
-	t := newTable(w, "replica", "parameters", "optimizer", "average", "chains", "pool", "inputs", "workspace", "device", "in evaluation", "process", "sent a step", "received")
+	t := console.NewTable(w, "replica", "parameters", "optimizer", "average", "chains", "pool", "inputs", "workspace", "device", "in evaluation", "process", "sent a step", "received")
 	for _, alike := range groupAlike(rows) {
 		var ids [][2]int
 		for _, i := range alike {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -49,7 +50,7 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 		Use:     kind + " --run DIR",
 		Short:   short,
 		Example: fmt.Sprintf("  coordinator plot %s --run runs/two-moons -o %s", kind, formats[len(formats)-1]),
-		Args:    noArgs,
+		Args:    console.NoArgs,
 	}
 	about := "the run's folder"
 	if kind == "curves" {
@@ -60,10 +61,10 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 	cmd.Flags().StringVar(&file, "out", "", "the same as --file")
 	var paper paperFlags
 	paper.add(cmd)
-	addOutputFlag(cmd, &output, "png", formats...)
+	console.AddOutputFlag(cmd, &output, "png", formats...)
 	known := cmd.PreRunE
 	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
-		if ending := formatOf(output); ending != "" && file == "" { // -o fig.svg
+		if ending := console.FormatOf(output); ending != "" && file == "" { // -o fig.svg
 			file, output = output, ending
 		}
 		return known(cmd, args)
@@ -78,15 +79,15 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 	}
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		flag := "--file"
-		if changed(cmd, "out") {
+		if console.Changed(cmd, "out") {
 			flag = "--out"
 		}
-		if err := checkOutput(flag, file, formats...); err != nil {
+		if err := console.CheckOutput(flag, file, formats...); err != nil {
 			return err
 		}
-		if ending := formatOf(file); ending != "" && ending != output {
-			if changed(cmd, "output") {
-				return flagErrorf(flag, "%s, want a name that ends in .%s, as -o says", file, output)
+		if ending := console.FormatOf(file); ending != "" && ending != output {
+			if console.Changed(cmd, "output") {
+				return console.FlagErrorf(flag, "%s, want a name that ends in .%s, as -o says", file, output)
 			}
 			output = ending
 		}
@@ -95,7 +96,7 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 			return err
 		}
 		if output == "gif" && on != (plots.Paper{}) {
-			return flagErrorf("-o", "gif, and the animation has its own layout: leave out --width, --font-size, --title and --panel")
+			return console.FlagErrorf("-o", "gif, and the animation has its own layout: leave out --width, --font-size, --title and --panel")
 		}
 		if len(dirs) == 0 {
 			return needRun("")
@@ -108,7 +109,7 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 		name := kind
 		if len(dirs) > 1 {
 			if kind != "curves" {
-				return flagErrorf("--run", "%d folders, want one: only `plot curves` draws several runs", len(dirs))
+				return console.FlagErrorf("--run", "%d folders, want one: only `plot curves` draws several runs", len(dirs))
 			}
 			name = "compared"
 		}
@@ -126,7 +127,7 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		return printf(cmd.OutOrStdout(), "%s\n", file)
+		return console.Printf(cmd.OutOrStdout(), "%s\n", file)
 	}
 	return cmd
 }
@@ -139,7 +140,7 @@ type paperFlags struct {
 
 var paperFlagNames = []string{"width", "font-size", "title", "panel"}
 
-func (p *paperFlags) add(cmd call) {
+func (p *paperFlags) add(cmd console.Call) {
 	f := cmd.Flags()
 	f.StringVar(&p.width, "width", "", "`length` of the figure on paper, such as 3.3in, 84mm or 240pt (default: as on a screen)")
 	f.Float64Var(&p.fontSize, "font-size", 9, "points of the names of axes")
@@ -153,8 +154,8 @@ var lengthUnits = []struct {
 	points float64
 }{{"in", 72}, {"mm", 72 / 25.4}, {"cm", 72 / 2.54}, {"pt", 1}}
 
-func (p *paperFlags) read(cmd call) (on plots.Paper, err error) {
-	if changed(cmd, "width") {
+func (p *paperFlags) read(cmd console.Call) (on plots.Paper, err error) {
+	if console.Changed(cmd, "width") {
 		for _, unit := range lengthUnits {
 			if number, is := strings.CutSuffix(p.width, unit.name); is {
 				if v, err := strconv.ParseFloat(strings.TrimSpace(number), 64); err == nil && v > 0 {
@@ -163,15 +164,15 @@ func (p *paperFlags) read(cmd call) (on plots.Paper, err error) {
 			}
 		}
 		if on.Width == 0 {
-			return on, flagErrorf("--width", "%q, want a length such as 3.3in, 84mm, 8.4cm or 240pt", p.width)
+			return on, console.FlagErrorf("--width", "%q, want a length such as 3.3in, 84mm, 8.4cm or 240pt", p.width)
 		}
 	}
-	if changed(cmd, "font-size") {
+	if console.Changed(cmd, "font-size") {
 		if on.FontSize = p.fontSize; !(on.FontSize > 0) {
-			return on, flagErrorf("--font-size", "%g, want points above 0", p.fontSize)
+			return on, console.FlagErrorf("--font-size", "%g, want points above 0", p.fontSize)
 		}
 	}
-	if changed(cmd, "title") {
+	if console.Changed(cmd, "title") {
 		if on.Title = &p.title; p.title == "none" {
 			on.Title = new(string)
 		}
@@ -188,16 +189,16 @@ type figureFile struct {
 	on    plots.Paper
 }
 
-func (f *figureFile) add(cmd call) {
+func (f *figureFile) add(cmd console.Call) {
 	cmd.Flags().StringVar(&f.path, "figure", "", "draw "+cmp.Or(f.what, "the samples")+" into this `file`, .png, .svg or .pdf")
 	f.paper.add(cmd)
 }
 
-func (f *figureFile) read(cmd call) (err error) {
+func (f *figureFile) read(cmd console.Call) (err error) {
 	if f.path == "" {
 		for _, name := range paperFlagNames {
-			if changed(cmd, name) {
-				return flagErrorf("--"+name, "is about a figure, use --figure with it")
+			if console.Changed(cmd, name) {
+				return console.FlagErrorf("--"+name, "is about a figure, use --figure with it")
 			}
 		}
 		return nil
@@ -227,7 +228,7 @@ func saved(file, output string, on plots.Paper) func(*plots.Figure, error) error
 			return err
 		}
 		if fig, err = fig.On(on); err != nil {
-			return usageError{err}
+			return console.UsageError{Err: err}
 		}
 		return runs.SaveFigure(fig, file, output)
 	}
@@ -243,22 +244,22 @@ func newPlotAllCommand() *cobra.Command {
 		Long: `Draw every figure of a run's report into its own file. For runs in two dimensions with train.frames above 0, landscape.gif
 shows how the landscape formed; it always has its own layout.`,
 		Example: "  coordinator plot all --run runs/two-moons -o pdf --width 3.3in --font-size 8 --title none",
-		Args:    noArgs,
+		Args:    console.NoArgs,
 	}
 	cmd.Flags().StringVar(&dir, "run", "", "the run's folder")
 	cmd.Flags().StringVar(&out, "out", "", "`folder` of the files (default: the run's)")
-	addOutputFlag(cmd, &output, "png", plots.Formats()...)
+	console.AddOutputFlag(cmd, &output, "png", plots.Formats()...)
 	paper.add(cmd)
 	b.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) (err error) {
 		if err := needRun(dir); err != nil {
 			return err
 		}
-		if err := checkFolderName("--out", out); err != nil {
+		if err := console.CheckFolderName("--out", out); err != nil {
 			return err
 		}
 		if paper.panel != "" {
-			return flagErrorf("--panel", "%q, and figures have panels of their own: use `coordinator plot KIND` for one", paper.panel)
+			return console.FlagErrorf("--panel", "%q, and figures have panels of their own: use `coordinator plot KIND` for one", paper.panel)
 		}
 		on, err := paper.read(cmd)
 		if err != nil {
@@ -278,11 +279,11 @@ shows how the landscape formed; it always has its own layout.`,
 				if err := saved(file, output, on)(fig, err); err != nil {
 					return fmt.Errorf("%s: %w", kind, err)
 				}
-				return printf(cmd.OutOrStdout(), "%s\n", file)
+				return console.Printf(cmd.OutOrStdout(), "%s\n", file)
 			}
 		}
 		if err := os.MkdirAll(out, 0o777); err != nil {
-			return flagErrorf("--out", "%w", err)
+			return console.FlagErrorf("--out", "%w", err)
 		}
 		for _, kind := range report.New(run.Parts).FigureKinds() {
 			if err := save(kind)(run.Figure(cmd.Context(), kind)); err != nil {
@@ -309,7 +310,7 @@ shows how the landscape formed; it always has its own layout.`,
 		if err := runs.WriteFile(file, gif); err != nil {
 			return err
 		}
-		return printf(cmd.OutOrStdout(), "%s\n", file)
+		return console.Printf(cmd.OutOrStdout(), "%s\n", file)
 	}
 	return cmd
 }

@@ -4,6 +4,8 @@ import (
 	"io"
 
 	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 )
 
 // pointsRequest has the settings that the commands energies and fill share: a file of rows, and the energy that is asked about them.
@@ -17,7 +19,7 @@ type pointsRequest struct {
 
 // bindShared gives these settings but the file their names and defaults. dimUse and readUse are the help of --dim and --read, which name
 // the command's argument.
-func (r *pointsRequest) bindShared(cmd call, dimUse, readUse string) {
+func (r *pointsRequest) bindShared(cmd console.Call, dimUse, readUse string) {
 	f := cmd.Flags()
 	f.StringVar(&r.dir, "run", "", "the folder of a run")
 	f.StringVar(&r.energy.name, "energy", "", "`name` of an analytic energy, see coordinator sample --help")
@@ -33,9 +35,9 @@ func (r *pointsRequest) bindShared(cmd call, dimUse, readUse string) {
 func (r *pointsRequest) setPoints(file string) { r.points = file }
 
 // runSummarised lets a command do some work and print its summary as --output says. file gets the command's argument, if it has one.
-func runSummarised[S interface{ print(io.Writer) error }](cmd *cobra.Command, file *string, work func(call) (S, error)) {
+func runSummarised[S interface{ print(io.Writer) error }](cmd *cobra.Command, file *string, work func(console.Call) (S, error)) {
 	var output string
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if len(args) > 0 {
 			*file = args[0]
@@ -45,7 +47,7 @@ func runSummarised[S interface{ print(io.Writer) error }](cmd *cobra.Command, fi
 			return err
 		}
 		if output == "json" {
-			return writeJSON(cmd.OutOrStdout(), summary)
+			return console.WriteJSON(cmd.OutOrStdout(), summary)
 		}
 		return summary.print(cmd.OutOrStdout())
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -38,7 +39,7 @@ In one or two dimensions the density is integrated on a grid. In more, each cont
 the model's mixture where that is precise, and otherwise by its own ladders. --scans asks for ladders everywhere.`,
 		Example: `  coordinator predict houses.csv --run runs/prices --out prices.csv
   coordinator predict hands.npy --run runs/arm --quantiles 0.25,0.75 --out joints.npz`,
-		Args: exactlyOneFile,
+		Args: console.ExactlyOneFile,
 	}
 	r.bind(cmd)
 	runSummarised(cmd, &r.contexts, r.predict)
@@ -46,7 +47,7 @@ the model's mixture where that is precise, and otherwise by its own ladders. --s
 }
 
 // bind gives every setting but the contexts its name and its default.
-func (r *predictRequest) bind(cmd call) {
+func (r *predictRequest) bind(cmd console.Call) {
 	f := cmd.Flags()
 	f.StringVar(&r.dir, "run", "", "the folder of a run")
 	f.StringVar(&r.out, "out", "predictions.csv", "`file` of the results, .csv or .npz")
@@ -59,7 +60,7 @@ func (r *predictRequest) bind(cmd call) {
 
 func (r *predictRequest) setPoints(file string) { r.contexts = file }
 
-func (r *predictRequest) answer(cmd call) (any, error) { return r.predict(cmd) }
+func (r *predictRequest) answer(cmd console.Call) (any, error) { return r.predict(cmd) }
 
 // predictSummary is what the command prints.
 type predictSummary struct {
@@ -68,15 +69,15 @@ type predictSummary struct {
 }
 
 func (s *predictSummary) print(w io.Writer) error {
-	return printf(w, "%s\npredictions for %s → %s\n", wrapped("verdict: ", s.Verdict), countOfContexts(s.Contexts), s.Out)
+	return console.Printf(w, "%s\npredictions for %s → %s\n", console.Wrap("verdict: ", s.Verdict), countOfContexts(s.Contexts), s.Out)
 }
 
 // predict writes the summaries of the contexts.
-func (r *predictRequest) predict(cmd call) (_ *predictSummary, err error) {
+func (r *predictRequest) predict(cmd console.Call) (_ *predictSummary, err error) {
 	if r.dir == "" {
-		return nil, flagErrorf("--run", "missing, want the folder of a run that was trained with data.context")
+		return nil, console.FlagErrorf("--run", "missing, want the folder of a run that was trained with data.context")
 	}
-	if err := checkOutput("--out", r.out, "csv", "npz"); err != nil {
+	if err := console.CheckOutput("--out", r.out, "csv", "npz"); err != nil {
 		return nil, err
 	}
 	asked := query.PredictRequest{Effort: r.effort.read(cmd), Summary: true}
@@ -99,10 +100,10 @@ func (r *predictRequest) predict(cmd call) (_ *predictSummary, err error) {
 		return nil, err
 	}
 	write := writePredictionTable
-	if formatOf(r.out) == "npz" {
+	if console.FormatOf(r.out) == "npz" {
 		write = writePredictionArrays
 	}
-	return &predictSummary{summariseContexts(callerOf(cmd), got.Integrals, x), r.out}, write(r.out, got, asked.Levels, s.TargetNames())
+	return &predictSummary{summariseContexts(console.CallerOf(cmd), got.Integrals, x), r.out}, write(r.out, got, asked.Levels, s.TargetNames())
 }
 
 // summaries returns the results that have one value for each column of y, by their names; without those that the model lacks.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/energy/probes"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -31,7 +32,7 @@ type probeRequest struct {
 	weights             bool
 	terms               []string
 	frame, withhold     bool
-	loading             loading
+	loading             console.Loading
 	classes             int
 	backend             backendFlags
 }
@@ -50,7 +51,7 @@ With --weights, POINTS is a batch of a training, and the result has the values o
 gradients for the weights. Package internal/energy/probes describes the arrays.`,
 		Example: "  coordinator probe points.npz --model energy.onnx --out values.npz",
 		Hidden:  true,
-		Args:    exactlyOneFile,
+		Args:    console.ExactlyOneFile,
 		RunE:    func(cmd *cobra.Command, args []string) error { return r.run(cmd, args[0]) },
 	}
 	f := cmd.Flags()
@@ -62,7 +63,7 @@ gradients for the weights. Package internal/energy/probes describes the arrays.`
 	f.BoolVar(&r.rows, "rows", false, "POINTS is an experiment with data.context: write its first training rows x and their context as a network gets them")
 	f.BoolVar(&r.frame, "frame", false, "POINTS is JSON that describes a data frame: print the keys that suit it")
 	f.BoolVar(&r.withhold, "withhold", false, "POINTS is an experiment on a temporary table: replace the values of its unused columns, and print their names")
-	r.loading.addChooseKeys(cmd)
+	r.loading.AddChooseKeys(cmd)
 	f.BoolVar(&r.weights, "weights", false, "compute the gradients for the weights at the batch in POINTS")
 	f.StringArrayVar(&r.terms, "term", nil, "with --weights: the `file` of a loss term; may be repeated")
 	f.IntVar(&r.classes, "classes", 0, "with --weights: the number of classes of the labels")
@@ -71,7 +72,7 @@ gradients for the weights. Package internal/energy/probes describes the arrays.`
 	return cmd
 }
 
-func (r *probeRequest) run(cmd call, points string) (err error) {
+func (r *probeRequest) run(cmd console.Call, points string) (err error) {
 	if r.frame {
 		return printFrameKeys(cmd, points)
 	}
@@ -82,7 +83,7 @@ func (r *probeRequest) run(cmd call, points string) (err error) {
 		return r.writeRows(points)
 	}
 	if r.model == "" {
-		return flagErrorf("--model", "missing, want an .onnx or .mlir file")
+		return console.FlagErrorf("--model", "missing, want an .onnx or .mlir file")
 	}
 	arrays, err := datasets.ReadNPZ(points)
 	if err != nil {
@@ -156,7 +157,7 @@ func (r *probeRequest) writeRows(file string) error {
 		return err
 	}
 	if d.Context == nil {
-		return flagErrorf("--rows", "%s has no data.context", file)
+		return console.FlagErrorf("--rows", "%s has no data.context", file)
 	}
 	n := min(d.N(), maxRows)
 	array := func(name string, of *datasets.Dataset) datasets.Array {
@@ -166,14 +167,14 @@ func (r *probeRequest) writeRows(file string) error {
 }
 
 // withholdUnused writes over the table of an experiment, which the Python package has made of a data frame.
-func (r *probeRequest) withholdUnused(cmd call, file string) error {
-	cfg, _, err := r.loading.load(sessionCall{cmd.Context(), cmd.Flags(), io.Discard}, file, nil)
+func (r *probeRequest) withholdUnused(cmd console.Call, file string) error {
+	cfg, _, err := r.loading.Load(sessionCall{cmd.Context(), cmd.Flags(), io.Discard}, file, nil)
 	if err != nil {
-		return writeJSON(cmd.OutOrStdout(), []string{}) // The training reports it, with the advice for its task.
+		return console.WriteJSON(cmd.OutOrStdout(), []string{}) // The training reports it, with the advice for its task.
 	}
 	copies, err := unused.Withhold(cfg)
 	if err != nil {
-		return usageErrorf("data: the values of unused columns cannot be left out of the run's copy (%v): drop these columns from the frame: %s", err, strings.Join(copies.Columns, ", "))
+		return console.UsageErrorf("data: the values of unused columns cannot be left out of the run's copy (%v): drop these columns from the frame: %s", err, strings.Join(copies.Columns, ", "))
 	}
 	table := cfg.DataFiles()[0].At // A file of data.test_path is the user's own.
 	if content, has := copies.Files[table]; has {
@@ -181,11 +182,11 @@ func (r *probeRequest) withholdUnused(cmd call, file string) error {
 			return err
 		}
 	}
-	return writeJSON(cmd.OutOrStdout(), append([]string{}, copies.Columns...))
+	return console.WriteJSON(cmd.OutOrStdout(), append([]string{}, copies.Columns...))
 }
 
 // printFrameKeys answers a file with an [autoconfig.Frame], which is in a temporary folder.
-func printFrameKeys(cmd call, file string) error {
+func printFrameKeys(cmd console.Call, file string) error {
 	f, err := os.Open(file)
 	if err != nil {
 		return err
@@ -199,5 +200,5 @@ func printFrameKeys(cmd call, file string) error {
 	if err != nil {
 		return err
 	}
-	return writeJSON(cmd.OutOrStdout(), keys)
+	return console.WriteJSON(cmd.OutOrStdout(), keys)
 }

@@ -20,6 +20,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -288,7 +289,7 @@ func (q *questioned) byCommand(t *testing.T, asked question) reply {
 
 // resultIn returns an array of an npz file, or a column of a CSV file.
 func resultIn(t *testing.T, path, name string) []float64 {
-	if formatOf(path) == "csv" {
+	if console.FormatOf(path) == "csv" {
 		text, err := os.ReadFile(path)
 		must(t, err)
 		records, err := csv.NewReader(bytes.NewReader(text)).ReadAll()

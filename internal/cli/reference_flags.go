@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -16,7 +17,7 @@ import (
 // referenceFlags are the flags for the Gaussian reference of a ladder and the first states, if there is no experiment.
 type referenceFlags struct{ mean, std, file string }
 
-func (r *referenceFlags) add(cmd call) {
+func (r *referenceFlags) add(cmd console.Call) {
 	f := cmd.Flags()
 	f.StringVar(&r.std, "reference-std", strconv.Itoa(sampling.ReferenceStd), "standard deviation of the Gaussian reference, and of the first states: a number, or one per coordinate, as 1,2.5; not with --run")
 	f.StringVar(&r.mean, "reference-mean", "0", "mean of the Gaussian reference, and of the first states: a number, or one per coordinate, such as 0,-3; not with --run")
@@ -24,12 +25,12 @@ func (r *referenceFlags) add(cmd call) {
 }
 
 // apply adds the flags to the options. Without any of them, the reference for an energy from a file is found automatically.
-func (r *referenceFlags) apply(cmd call, e *energyOf, o *sampling.SampleOptions) error {
+func (r *referenceFlags) apply(cmd console.Call, e *energyOf, o *sampling.SampleOptions) error {
 	given := func(name string) bool { return cmd.Flags().Changed(name) }
 	if _, discrete := e.energy.(models.Discrete); discrete {
 		for _, name := range []string{"reference-mean", "reference-std", "reference"} {
 			if given(name) {
-				return flagErrorf("--"+name, "is of real numbers, and this energy has discrete states: use --tempering reference=uniform or variational")
+				return console.FlagErrorf("--"+name, "is of real numbers, and this energy has discrete states: use --tempering reference=uniform or variational")
 			}
 		}
 		o.ReferenceStd = 1
@@ -38,7 +39,7 @@ func (r *referenceFlags) apply(cmd call, e *energyOf, o *sampling.SampleOptions)
 	dim := e.energy.Dim()
 	if r.file != "" {
 		if given("reference-mean") || given("reference-std") {
-			return flagErrorf("--reference", "has mean and deviation, leave out --reference-mean and --reference-std")
+			return console.FlagErrorf("--reference", "has mean and deviation, leave out --reference-mean and --reference-std")
 		}
 		points, err := readPoints(cmd, r.file, nil, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
 			return datasets.WholeFor(data, 0, dir, datasets.View{Flat: true})
@@ -65,7 +66,7 @@ func (r *referenceFlags) apply(cmd call, e *energyOf, o *sampling.SampleOptions)
 		return err
 	}
 	if slices.ContainsFunc(std, func(v float64) bool { return !(v > 0) }) {
-		return flagErrorf("--reference-std", "%s, want positive numbers", r.std)
+		return console.FlagErrorf("--reference-std", "%s, want positive numbers", r.std)
 	}
 	o.ReferenceStd = std[0]
 	if given("reference-mean") || len(std) > 1 {
@@ -89,16 +90,16 @@ func numbersIn(flag, text string, dim int) ([]float64, error) {
 		for part := range strings.SplitSeq(text, ",") {
 			v, err := strconv.ParseFloat(strings.TrimSpace(part), 64)
 			if err != nil {
-				return nil, flagErrorf("--"+flag, "%q, want a number, or several as 0.5,2", text)
+				return nil, console.FlagErrorf("--"+flag, "%q, want a number, or several as 0.5,2", text)
 			}
 			out = append(out, v)
 		}
 	}
 	if slices.ContainsFunc(out, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
-		return nil, flagErrorf("--"+flag, "%s, want finite numbers", text)
+		return nil, console.FlagErrorf("--"+flag, "%s, want finite numbers", text)
 	}
 	if len(out) != 1 && (dim > 0 && len(out) != dim || len(out) == 0) {
-		return nil, flagErrorf("--"+flag, "%d numbers, want one, or %d as a state has", len(out), dim)
+		return nil, console.FlagErrorf("--"+flag, "%d numbers, want one, or %d as a state has", len(out), dim)
 	}
 	return out, nil
 }

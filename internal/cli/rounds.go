@@ -14,6 +14,7 @@ import (
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
@@ -42,8 +43,8 @@ type sampler func(context.Context, query.SampleRequest) (*query.Samples, error)
 
 // sampleWithProgress draws the samples of a request, and meanwhile shows its rounds on standard error and tells programs about them. The
 // error includes that of writing the rounds.
-func sampleWithProgress(cmd call, show runlog.ProgressOptions, sample sampler, asked query.SampleRequest) (*query.Samples, error) {
-	feed := listenerOf(cmd).feed
+func sampleWithProgress(cmd console.Call, show runlog.ProgressOptions, sample sampler, asked query.SampleRequest) (*query.Samples, error) {
+	feed := console.ListenerOf(cmd).Feed
 	feed.Phase(runlog.PhaseSample, 0, 0)
 	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
 	asked.Each, asked.Scan = rounds.add, rounds.scan
@@ -80,7 +81,7 @@ func (t *roundTable) log(made int) {
 	}
 	if t.show.Brief && time.Since(t.logged) >= every {
 		t.logged = time.Now()
-		_ = printf(t.w, "sampling: %d scans so far\n", made) // the samples matter more than this line
+		_ = console.Printf(t.w, "sampling: %d scans so far\n", made) // the samples matter more than this line
 	}
 }
 
@@ -122,7 +123,7 @@ func (t *roundTable) line(cells []string) {
 			b.WriteString("  ")
 		}
 	}
-	if err := printf(t.w, "%s\n", b.String()); t.err == nil {
+	if err := console.Printf(t.w, "%s\n", b.String()); t.err == nil {
 		t.err = err
 	}
 }
@@ -136,7 +137,7 @@ func rungTable(w io.Writer, r *tempering.Round) {
 	case len(r.Sigmas) > 0:
 		place, places = "σ", r.Sigmas
 	}
-	t := newTable(w, "rung", place, "step size", "swaps", "accept", "ρ_V", "overlap", "up")
+	t := console.NewTable(w, "rung", place, "step size", "swaps", "accept", "ρ_V", "overlap", "up")
 	t.SetTitle("%d rungs, %d ladders, %s path, %s, %s", len(r.Betas), r.Ladders, r.Path, r.Schedule, r.Sampler())
 	swaps := r.SwapAccept()
 	for k, value := range places {
@@ -171,7 +172,7 @@ func share(format string, v []float64, i int) string {
 // swapLines describes the swaps of the last round, and why it ended.
 func swapLines(t *sampling.Tempering, stop *stopFlags) []string {
 	r := t.Final()
-	return []string{fmt.Sprintf("swap acceptance %s, %d %s; %s", evaluate.Shares(r.SwapAccept()), r.Restarts, plural(int(r.Restarts), "restart"), stop.ended(t, true))}
+	return []string{fmt.Sprintf("swap acceptance %s, %d %s; %s", evaluate.Shares(r.SwapAccept()), r.Restarts, console.Plural(int(r.Restarts), "restart"), stop.ended(t, true))}
 }
 
 // yieldLine describes the effective samples per time and per gradient in the last round; empty if not known.
@@ -214,7 +215,7 @@ func logZLines(t *sampling.Tempering, known *float64, verbose bool) []string {
 		lines = append(lines, "  the estimates violate the order forward ≤ bridge ≤ reverse by more than three standard errors")
 	}
 	if both := model.BothPaths(r); both != "" {
-		lines = append(lines, wrapped("", both))
+		lines = append(lines, console.Wrap("", both))
 	}
 	return lines
 }
@@ -233,7 +234,7 @@ func verdictLines(c advice.Caller, r *tempering.Round) []string {
 
 // formatVerdict is [verdictLines] with another sentence as the verdict.
 func formatVerdict(c advice.Caller, r *tempering.Round, verdict string) (lines []string) {
-	sentence := func(prefix, s string) { lines = append(lines, wrapped(prefix, s)) }
+	sentence := func(prefix, s string) { lines = append(lines, console.Wrap(prefix, s)) }
 	if r.Reference == tempering.MixtureReference && r.Search == nil && r.Flags {
 		sentence("reference: ", "a mixture of normal distributions, fitted to the chains, since with a single one they hardly came from one place to another")
 	}

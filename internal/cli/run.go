@@ -17,6 +17,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
@@ -46,7 +47,7 @@ func newRunCommand() *cobra.Command {
 	var t task
 	var b backendFlags
 	var detail detailFlags
-	var link linkSpeedFlag
+	var link console.LinkSpeedFlag
 	cmd := &cobra.Command{
 		Use:   "run FILE",
 		Short: "Train an experiment on the tasks of srun, mpirun or torchrun",
@@ -61,15 +62,15 @@ after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 		Example: `  srun coordinator run two-moons.yaml --out runs/moons
   mpirun -n 4 coordinator run two-moons.yaml
   torchrun --nproc-per-node 4 --no-python coordinator run two-moons.yaml`,
-		Args: exactlyOneFile,
+		Args: console.ExactlyOneFile,
 	}
-	sets := addSetFlag(cmd)
+	sets := console.AddSetFlag(cmd)
 	cmd.Flags().StringVar(&t.opts.Out, "out", "", "the run's folder (default runs/<name>)")
 	cmd.Flags().BoolVar(&t.opts.KeepData, "keep-data", false, "copy the data into the run's folder, so that it is complete; unused columns get placeholders")
 	cmd.Flags().Var(experiment.Duration(&t.patience, 10*time.Minute), "patience", "how long a task may be missing, at the start or later")
 	cmd.Flags().StringVar(&t.network, "interface", "", "`name` of the network interface on which task 0 listens, such as ib0 (default: all; on one node loopback)")
 	cmd.Flags().Var(experiment.Duration(&t.saveBefore, 0), "save-before", "how long before a Slurm job's time limit the run is saved and requeued (default: 2m, at most a quarter of its time)")
-	link.add(cmd, forLayout)
+	link.Add(cmd, console.LinkSpeedForLayout)
 	detail.add(cmd)
 	b.add(cmd)
 	b.addParams(cmd, "the first weights of a new run")
@@ -80,10 +81,10 @@ after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 		signal.Notify(again, syscall.SIGTERM) // Slurm and a launcher inside its job may both send it: the second must not kill
 		signal.Notify(again, syscall.SIGPIPE) // a launcher may end, and close the output, before the run is saved
 		defer signal.Stop(again)
-		if t.opts.LinkSpeed, err = link.parse(); err != nil {
+		if t.opts.LinkSpeed, err = link.Parse(); err != nil {
 			return err
 		}
-		cfg, _, err := loading{trains: true, out: t.opts.Out, resume: true}.load(cmd, args[0], *sets)
+		cfg, _, err := console.Loading{Trains: true, Out: t.opts.Out, Resume: true}.Load(cmd, args[0], *sets)
 		if err != nil {
 			return err
 		}
@@ -91,10 +92,10 @@ after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 			return err
 		}
 		if t.patience <= 0 {
-			return flagErrorf("--patience", "%v, want more than 0", t.patience)
+			return console.FlagErrorf("--patience", "%v, want more than 0", t.patience)
 		}
 		if cmd.Flags().Changed("save-before") && t.saveBefore <= 0 {
-			return flagErrorf("--save-before", "%v, want more than 0", t.saveBefore)
+			return console.FlagErrorf("--save-before", "%v, want more than 0", t.saveBefore)
 		}
 		t.stderr = cmd.ErrOrStderr()
 		o := &t.opts
@@ -102,7 +103,7 @@ after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 			return err
 		}
 		o.Out, o.Params, o.StartOrResume = cmp.Or(o.Out, "runs/"+cfg.Name), b.params, true
-		o.Command, o.Version = append([]string{"coordinator", "run"}, commandArgs(cmd, args)...), version()
+		o.Command, o.Version = append([]string{"coordinator", "run"}, commandArgs(cmd, args)...), replica.Version()
 		o.Backend, o.Progress = b.options(t.stderr), t.stderr
 		if err := t.findPlace(cfg.Backend.Kind); err != nil {
 			return err
@@ -122,7 +123,7 @@ after SIGUSR1 or SIGUSR2, and after the loss of a task.`,
 }
 
 // say writes a line for the user. Errors are ignored: a launcher may close the output of a task that still has to save.
-func (t *task) say(format string, args ...any) { _ = printf(t.stderr, format+"\n", args...) }
+func (t *task) say(format string, args ...any) { _ = console.Printf(t.stderr, format+"\n", args...) }
 
 func (t *task) launchOptions() launch.Options {
 	return launch.Options{Dir: t.opts.Out, Place: t.place, Interface: t.network, Patience: t.patience, Say: t.say}
@@ -131,7 +132,7 @@ func (t *task) launchOptions() launch.Options {
 // findPlace finds out which task this is, and takes its GPUs unless only task 0 can tell which those are. kind is that of the backend.
 func (t *task) findPlace(kind string) (err error) {
 	if t.place, err = launch.Find(os.Getenv); err != nil {
-		return usageError{err}
+		return console.UsageError{Err: err}
 	}
 	if kind == backend.Auto || kind == backend.CUDA {
 		t.opts.Backend.Devices = t.place.JointCards()
@@ -164,7 +165,7 @@ func (t *task) takeGPU() error {
 		return err
 	}
 	if t.place.Local >= cards && (cards > 1 || cards == 1 && !chosen) {
-		t.say("task %d shares GPU %s: its node has more tasks than its %d %s", t.place.Rank, card, cards, plural(cards, "GPU"))
+		t.say("task %d shares GPU %s: its node has more tasks than its %d %s", t.place.Rank, card, cards, console.Plural(cards, "GPU"))
 	} else if card != "" {
 		t.sayWhere(", GPU " + card)
 	} else {

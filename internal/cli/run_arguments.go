@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"os"
 	"path/filepath"
 	"slices"
@@ -9,6 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -61,11 +62,11 @@ func translateArgs(cmd *cobra.Command, translate func(args []string, check func(
 func addRunFlag(cmd *cobra.Command) {
 	dirs := cmd.Flags().StringArray("run", nil, "the `folder` of a run, instead of an argument; may be given several times")
 	translateArgs(cmd, func(args []string, _ func([]string) error) ([]string, error) {
-		if cmd.Name() == "note" && len(*dirs) > 0 && (changed(cmd, "server") || changed(cmd, "context")) { // compare mixes both
-			return nil, flagErrorf("--run", "a folder of this machine, leave out --server and --context")
+		if cmd.Name() == "note" && len(*dirs) > 0 && (console.Changed(cmd, "server") || console.Changed(cmd, "context")) { // compare mixes both
+			return nil, console.FlagErrorf("--run", "a folder of this machine, leave out --server and --context")
 		}
 		for _, dir := range *dirs {
-			if !isFolder(dir) { // an argument could be an experiment of a cluster
+			if !console.IsFolder(dir) { // an argument could be an experiment of a cluster
 				return nil, advice.Flagf("--run "+dir, "%w: there is no such folder", runs.ErrNoRun)
 			}
 		}
@@ -75,11 +76,11 @@ func addRunFlag(cmd *cobra.Command) {
 
 // moveRunsToFlag sets --run to the arguments that are runs, and returns the others. It leaves a command line alone that has --run.
 func moveRunsToFlag(cmd *cobra.Command, args []string, check func([]string) error) ([]string, error) {
-	if changed(cmd, "run") {
+	if console.Changed(cmd, "run") {
 		return args, nil
 	}
 	takesExperiments := cmd.Flags().Lookup("server") != nil
-	isRun := isFolder
+	isRun := console.IsFolder
 	switch {
 	case takesExperiments:
 		isRun = func(arg string) bool { return meansFolder(cmd, arg) }
@@ -98,11 +99,11 @@ func moveRunsToFlag(cmd *cobra.Command, args []string, check func([]string) erro
 		return args, nil
 	}
 	if len(dirs) > 1 && cmd.Flags().Lookup("run").Value.Type() == "string" {
-		return nil, usageErrorf("%s: %d folders, want one run: %s", strings.Join(dirs, ", "), len(dirs), cmd.UseLine())
+		return nil, console.UsageErrorf("%s: %d folders, want one run: %s", strings.Join(dirs, ", "), len(dirs), cmd.UseLine())
 	}
 	for _, dir := range dirs {
 		if err := cmd.Flags().Set("run", dir); err != nil {
-			return nil, usageError{err}
+			return nil, console.UsageError{Err: err}
 		}
 	}
 	return rest, nil
@@ -114,11 +115,10 @@ func meansFolder(cmd *cobra.Command, arg string) bool {
 	if arg == "." || arg == ".." || strings.ContainsAny(arg, "/"+string(filepath.Separator)) {
 		return true
 	}
-	if !isRunFolder(arg) || changed(cmd, "server") || changed(cmd, "context") {
+	if !isRunFolder(arg) || console.Changed(cmd, "server") || console.Changed(cmd, "context") {
 		return false
 	}
-	contexts, err := readContexts()
-	return err == nil && cmp.Or(os.Getenv(serverVariable), contexts.Current) == ""
+	return !clustercmd.HasDefault()
 }
 
 // isRunFolder reports whether a training run has written to a folder.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 )
 
 // keyFlag is a flag that is short for --set with a key of a run's experiment.
@@ -27,10 +29,10 @@ func addLengthFlags(cmd *cobra.Command) {
 }
 
 // overrideSets returns the settings of the flags that are keys and of --set, each key=value.
-func overrideSets(cmd call, keys []keyFlag) (sets []string) {
+func overrideSets(cmd console.Call, keys []keyFlag) (sets []string) {
 	for _, k := range keys {
 		if cmd.Flags().Changed(k.flag) {
-			sets = append(sets, fmt.Sprintf("%s=%s", k.key, flagValue(cmd, k.flag)))
+			sets = append(sets, fmt.Sprintf("%s=%s", k.key, console.FlagValue(cmd, k.flag)))
 		}
 	}
 	own, _ := cmd.Flags().GetStringArray("set") // every command with such keys has the flag

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -100,20 +101,20 @@ code 1 if not: try --sampler langevin --step-size 0.05.`,
   coordinator sample --energy rosenbrock --sampler hmc --set sampler.leapfrog_steps=20 --step-size 0.02 --diagnostics d.npz
   coordinator sample --energy booth --sampler langevin --step-size '{kind: cosine, start: 0.02, end: 0.001}'
   coordinator sample --invariance-test --sampler hmc --step-size 0.1`,
-		Args: noArgs,
+		Args: console.NoArgs,
 	}
 	r.bind(cmd)
 	r.job.add(cmd, "that of --out, with .checkpoint added")
-	addOutputFlag(cmd, &r.output, "table", "table", "json")
-	addEvents(cmd)
+	console.AddOutputFlag(cmd, &r.output, "table", "table", "json")
+	console.AddEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if r.invariance {
 			own := "the invariance test has its own distribution, states and scans: leave this flag out"
-			if err := refuseFlags(cmd, own, "run", "energy", "dim", "diagnostics", "scans", "restarts", "time", "rhat", "check-serial", "figure", "samples", "out", "tempering-out",
+			if err := console.RefuseFlags(cmd, own, "run", "energy", "dim", "diagnostics", "scans", "restarts", "time", "rhat", "check-serial", "figure", "samples", "out", "tempering-out",
 				"burn", "gap", "tune", "thin", "trajectory", "label", "guidance", "params", "reference-std", "reference-mean", "reference", "model", "beta", "output", "raw", "quick", "png", "missing", "contexts", "given", "times", "weight", "any-units"); err != nil {
 				return err
 			}
-			if err := refuseFlags(cmd, own, slices.Concat(posteriorFlagNames, samplingJobFlagNames, []string{"names", "report", "min-scans", "accept"})...); err != nil {
+			if err := console.RefuseFlags(cmd, own, slices.Concat(posteriorFlagNames, samplingJobFlagNames, []string{"names", "report", "min-scans", "accept"})...); err != nil {
 				return err
 			}
 			return testInvariance(cmd, &r.energy, &r.ladder, r.options.Seed, r.backend)
@@ -126,15 +127,15 @@ code 1 if not: try --sampler langevin --step-size 0.05.`,
 // run draws as a job, with replicas and a checkpoint.
 func (r *sampleRequest) run(cmd *cobra.Command) error {
 	if r.contexts != "" {
-		if err := refuseFlags(cmd, "does not work with --contexts: leave it out", samplingJobFlagNames...); err != nil {
+		if err := console.RefuseFlags(cmd, "does not work with --contexts: leave it out", samplingJobFlagNames...); err != nil {
 			return err
 		}
 	}
 	if r.job.replicas > 1 && r.conditional(cmd) {
-		return flagErrorf("--replicas", "does not work with --given, --times or a --label that needs a classifier: leave it out")
+		return console.FlagErrorf("--replicas", "does not work with --given, --times or a --label that needs a classifier: leave it out")
 	}
 	if r.job.replicas > 1 && filepath.Ext(r.energy.model) == sampling.CallerExtension {
-		return flagErrorf("--replicas", "needs an energy that can be exported, and the calling process evaluates this one: leave it out")
+		return console.FlagErrorf("--replicas", "needs an energy that can be exported, and the calling process evaluates this one: leave it out")
 	}
 	work := func() error {
 		_, err := r.draw(cmd)
@@ -146,7 +147,7 @@ func (r *sampleRequest) run(cmd *cobra.Command) error {
 func (r *sampleRequest) outFile() string { return cmp.Or(r.out, filepath.Join(r.dir, "samples.npz")) }
 
 // length returns what the flags say about the number of scans.
-func (r *sampleRequest) length(cmd call) sampling.Length {
+func (r *sampleRequest) length(cmd console.Call) sampling.Length {
 	f := cmd.Flags()
 	l := sampling.Length{Samples: r.options.Samples, AnySamples: !f.Changed("samples"), MinScans: r.minScans, Scans: r.stop.scans, Stop: r.stop.until}
 	if f.Changed("burn") {
@@ -159,7 +160,7 @@ func (r *sampleRequest) length(cmd call) sampling.Length {
 }
 
 // bind gives every setting its name and its default.
-func (r *sampleRequest) bind(cmd call) {
+func (r *sampleRequest) bind(cmd console.Call) {
 	r.options = sampling.SampleOptions{Samples: 1000, Burn: query.DefaultBurn, Gap: sampling.Gap}
 	s := &r.options
 	f := cmd.Flags()
@@ -198,12 +199,12 @@ func (r *sampleRequest) bind(cmd call) {
 }
 
 // bindSession adds the field that only a session has: a program that draws from any run cannot know whether it has chains.
-func (r *sampleRequest) bindSession(cmd call) {
+func (r *sampleRequest) bindSession(cmd console.Call) {
 	cmd.Flags().BoolVar(&r.trajectoryIfAny, "trajectory-if-any", false, "as trajectory, for a run that is sampled by chains")
 }
 
 // request returns what the flags ask of a run or a conditional, without the keys and the further factors.
-func (r *sampleRequest) request(cmd call) query.SampleRequest {
+func (r *sampleRequest) request(cmd console.Call) query.SampleRequest {
 	f := cmd.Flags()
 	asked := query.SampleRequest{Length: r.length(cmd), Conditions: query.Conditions{Texts: r.given},
 		Trajectory: r.options.Trajectory, TrajectoryIfAny: r.trajectoryIfAny, Raw: r.raw, Quick: r.quick, PNG: r.png}
@@ -220,7 +221,7 @@ func (r *sampleRequest) request(cmd call) query.SampleRequest {
 }
 
 // answer is the result for a session: the event that the command would send.
-func (r *sampleRequest) answer(cmd call) (any, error) {
+func (r *sampleRequest) answer(cmd console.Call) (any, error) {
 	drawn, err := r.draw(cmd)
 	return struct {
 		Event string `json:"event"`
@@ -228,18 +229,8 @@ func (r *sampleRequest) answer(cmd call) (any, error) {
 	}{"samples", drawn}, err
 }
 
-// refuseFlags returns a usage error if one of the flags was given.
-func refuseFlags(cmd call, why string, names ...string) error {
-	for _, name := range names {
-		if cmd.Flags().Changed(name) {
-			return flagErrorf("--"+name, "%s", why)
-		}
-	}
-	return nil
-}
-
 // draw writes the samples and prints what is known about them. With several temperatures, the result is that of the last.
-func (r *sampleRequest) draw(cmd call) (drawnStates, error) {
+func (r *sampleRequest) draw(cmd console.Call) (drawnStates, error) {
 	show, err := r.detail.show(cmd.ErrOrStderr())
 	if err == nil {
 		err = r.check(cmd)
@@ -266,7 +257,7 @@ func (r *sampleRequest) draw(cmd call) (drawnStates, error) {
 }
 
 // spareGPUs chooses the Go backend if the user has named none and no device would be used, and reports whether it has.
-func (r *sampleRequest) spareGPUs(cmd call, of *energyOf, o sampling.SampleOptions) bool {
+func (r *sampleRequest) spareGPUs(cmd console.Call, of *energyOf, o sampling.SampleOptions) bool {
 	spared := cmp.Or(r.backend.kind, backend.Auto) == backend.Auto && sampling.NeedsNoDevice(cmd.Context(), of.energy, o)
 	if spared {
 		r.backend.kind = backend.Go
@@ -275,7 +266,7 @@ func (r *sampleRequest) spareGPUs(cmd call, of *energyOf, o sampling.SampleOptio
 }
 
 // shareEnergy lets the other replicas, if there are any, help with an energy.
-func (r *sampleRequest) shareEnergy(cmd call, b *backend.Backend, o sampling.SampleOptions) error {
+func (r *sampleRequest) shareEnergy(cmd console.Call, b *backend.Backend, o sampling.SampleOptions) error {
 	if r.job.start == nil {
 		return nil
 	}
@@ -288,7 +279,7 @@ func (r *sampleRequest) shareEnergy(cmd call, b *backend.Backend, o sampling.Sam
 }
 
 // check refuses settings that are wrong for every kind of model.
-func (r *sampleRequest) check(cmd call) error {
+func (r *sampleRequest) check(cmd console.Call) error {
 	s := r.options
 	if err := r.figure.read(cmd); err != nil {
 		return err
@@ -296,21 +287,21 @@ func (r *sampleRequest) check(cmd call) error {
 	if err := r.energy.oneOf(r.dir); err != nil {
 		return err
 	}
-	if err := checkFolderName("--report", r.posterior.report); err != nil {
+	if err := console.CheckFolderName("--report", r.posterior.report); err != nil {
 		return err
 	}
 	if r.dir != "" {
-		if err := refuseFlags(cmd, "works only with --model; a run has its own model and report", slices.DeleteFunc(append(slices.Clone(posteriorFlagNames), "names", "report"), isStarts)...); err != nil {
+		if err := console.RefuseFlags(cmd, "works only with --model; a run has its own model and report", slices.DeleteFunc(append(slices.Clone(posteriorFlagNames), "names", "report"), isStarts)...); err != nil {
 			return err
 		}
 	}
 	if r.dir != "" && r.posterior.accepted != nil && !r.conditional(cmd) {
-		return flagErrorf("--accept", "works only with --energy, --model or --given; a run has the key accept of its training: leave it out")
+		return console.FlagErrorf("--accept", "works only with --energy, --model or --given; a run has the key accept of its training: leave it out")
 	}
 	if err := checkSampleFiles(r.out, r.energy.diagnostics, r.temperingOut, r.dir != "", s.Trajectory); err != nil {
 		return err
 	}
-	if err := positive(map[string]int{"samples": s.Samples, "gap": s.Gap}); err != nil {
+	if err := console.CheckPositive(map[string]int{"samples": s.Samples, "gap": s.Gap}); err != nil {
 		return err
 	}
 	r.complete = cmd.Flags().Changed("missing") && !r.missing
@@ -318,16 +309,16 @@ func (r *sampleRequest) check(cmd call) error {
 		return err
 	}
 	if r.minScans < 0 {
-		return flagErrorf("--min-scans", "%d, want 0 or more", r.minScans)
+		return console.FlagErrorf("--min-scans", "%d, want 0 or more", r.minScans)
 	}
 	if s.Burn < 0 {
-		return flagErrorf("--burn", "%d, want 0 or more", s.Burn)
+		return console.FlagErrorf("--burn", "%d, want 0 or more", s.Burn)
 	}
 	return cmp.Or(r.product.check(), r.stop.check(cmd))
 }
 
 // ofEnergy returns an analytic energy or one from a file, with its options.
-func (r *sampleRequest) ofEnergy(cmd call) (of *energyOf, s sampling.SampleOptions, err error) {
+func (r *sampleRequest) ofEnergy(cmd console.Call) (of *energyOf, s sampling.SampleOptions, err error) {
 	s = r.options
 	if s.Tempering, err = r.ladderOfEnergy(cmd); err != nil {
 		return nil, s, err
@@ -341,7 +332,7 @@ func (r *sampleRequest) ofEnergy(cmd call) (of *energyOf, s sampling.SampleOptio
 			request.Tune = &r.options.Tune
 		}
 		if s, err = request.Plan(of.energy); err != nil {
-			return nil, s, usageError{err}
+			return nil, s, console.UsageError{Err: err}
 		}
 		s.Seed, s.Thin, s.Trajectory = r.options.Seed, r.options.Thin, r.options.Trajectory
 	} else {
@@ -360,11 +351,11 @@ func (r *sampleRequest) ofEnergy(cmd call) (of *energyOf, s sampling.SampleOptio
 }
 
 // ladderOfEnergy returns the ladder of the flags, and refuses those that suit neither it nor an energy.
-func (r *sampleRequest) ladderOfEnergy(cmd call) (ladder tempering.Config, err error) {
-	if err := refuseFlags(cmd, "works only with --run; an energy has no labels", "label", "guidance"); err != nil {
+func (r *sampleRequest) ladderOfEnergy(cmd console.Call) (ladder tempering.Config, err error) {
+	if err := console.RefuseFlags(cmd, "works only with --run; an energy has no labels", "label", "guidance"); err != nil {
 		return ladder, err
 	}
-	if err := refuseFlags(cmd, "works only with --run, on the path noise", "raw", "quick", "png"); err != nil {
+	if err := console.RefuseFlags(cmd, "works only with --run, on the path noise", "raw", "quick", "png"); err != nil {
 		return ladder, err
 	}
 	if r.energy.model == "" {
@@ -377,5 +368,5 @@ func (r *sampleRequest) ladderOfEnergy(cmd call) (ladder tempering.Config, err e
 	if ladder, err = r.ladder.config(cmd, 0); err != nil || ladder.Rungs > 1 {
 		return ladder, err
 	}
-	return ladder, refuseFlags(cmd, "needs a ladder, give --rungs of at least 2", append(stopFlagNames, "tempering-out", "tune", "check-serial", "report", "replicas", "resume")...)
+	return ladder, console.RefuseFlags(cmd, "needs a ladder, give --rungs of at least 2", append(stopFlagNames, "tempering-out", "tune", "check-serial", "report", "replicas", "resume")...)
 }

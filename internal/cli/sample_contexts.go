@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -18,9 +19,9 @@ import (
 var contextFlags = []string{"run", "params", "contexts", "samples", "seed", "scans", "out", "output", "verbose", "backend", "no-install", "events"}
 
 // checkWithContexts refuses the flags and the formats that samples for contexts do not have.
-func (r *sampleRequest) checkWithContexts(cmd call) (err error) {
+func (r *sampleRequest) checkWithContexts(cmd console.Call) (err error) {
 	if r.dir == "" {
-		return flagErrorf("--contexts", "works only with --run, of a model that was trained with data.context")
+		return console.FlagErrorf("--contexts", "works only with --run, of a model that was trained with data.context")
 	}
 	known := pflag.NewFlagSet("", pflag.ContinueOnError)
 	(&sampleRequest{}).bind(sessionCall{flags: known})
@@ -32,11 +33,11 @@ func (r *sampleRequest) checkWithContexts(cmd call) (err error) {
 	if err != nil {
 		return err
 	}
-	return checkOutput("--out", r.out, "npz", "csv")
+	return console.CheckOutput("--out", r.out, "npz", "csv")
 }
 
 // drawForContexts writes samples for each context of a file, and prints whether they can be used.
-func (r *sampleRequest) drawForContexts(cmd call) (drawn drawnStates, err error) {
+func (r *sampleRequest) drawForContexts(cmd console.Call) (drawn drawnStates, err error) {
 	if err := r.checkWithContexts(cmd); err != nil {
 		return drawn, err
 	}
@@ -54,23 +55,23 @@ func (r *sampleRequest) drawForContexts(cmd call) (drawn drawnStates, err error)
 	if err != nil {
 		return drawn, err
 	}
-	out, summary := r.outFile(), summariseContexts(callerOf(cmd), got.Integrals, x)
+	out, summary := r.outFile(), summariseContexts(console.CallerOf(cmd), got.Integrals, x)
 	if err := writeContextSamples(out, got, s.TargetNames()); err != nil {
 		return drawn, err
 	}
 	drawn = drawnStates{Samples: len(got.Samples) / got.Dim, Out: out, Verdict: summary.Verdict, Status: summary.Status, Mixes: len(got.Unreliable) == 0, Contexts: &summary}
-	listenerOf(cmd).feed.Tell("samples", drawn)
+	console.ListenerOf(cmd).Feed.Tell("samples", drawn)
 	if r.output == "json" {
-		return drawn, writeJSON(cmd.OutOrStdout(), []drawnStates{drawn})
+		return drawn, console.WriteJSON(cmd.OutOrStdout(), []drawnStates{drawn})
 	}
-	return drawn, printf(cmd.OutOrStdout(), "%s\n%d samples each for %s → %s\n", wrapped("verdict: ", summary.Verdict), r.options.Samples, countOfContexts(x.N()), out)
+	return drawn, console.Printf(cmd.OutOrStdout(), "%s\n%d samples each for %s → %s\n", console.Wrap("verdict: ", summary.Verdict), r.options.Samples, countOfContexts(x.N()), out)
 }
 
 // writeContextSamples writes a table with the row of each sample's context, or an npz file with x [contexts, samples, dim].
 func writeContextSamples(path string, p *query.Prediction, columns []string) error {
 	n := len(p.LogZ)
 	each := len(p.Samples) / (n * p.Dim)
-	if formatOf(path) != "csv" {
+	if console.FormatOf(path) != "csv" {
 		arrays := []datasets.Array{{Name: "x", Shape: []int{n, each, p.Dim}, Data: p.Samples}, {Name: "columns", Shape: []int{p.Dim}, Data: columns}}
 		return runs.WriteArrays(path, append(arrays, integralArrays(p.Integrals)...))
 	}

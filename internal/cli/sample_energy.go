@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -32,7 +33,7 @@ type energyFlags struct {
 
 var energyFlagNames = []string{"dim", "set", "sampler", "steps", "step-size", "noise-scale"}
 
-func (e *energyFlags) add(cmd call) {
+func (e *energyFlags) add(cmd console.Call) {
 	f := cmd.Flags()
 	f.StringVar(&e.name, "energy", "", "name of an analytic energy: "+strings.Join(models.AnalyticKinds(), ", "))
 	f.StringVar(&e.model, "model", "", modelUse)
@@ -46,7 +47,7 @@ func (e *energyFlags) add(cmd call) {
 }
 
 // samplerKeys returns the keys of the sampler section that the user has given.
-func (e *energyFlags) samplerKeys(cmd call) (keys []string) {
+func (e *energyFlags) samplerKeys(cmd console.Call) (keys []string) {
 	for _, o := range []struct{ flag, key, value string }{
 		{"sampler", "kind", e.sampler}, {"steps", "steps", fmt.Sprint(e.steps)}, {"step-size", "step_size", e.stepSize}, {"noise-scale", "noise_scale", e.noiseScale},
 	} {
@@ -63,12 +64,12 @@ func (e *energyFlags) samplerKeys(cmd call) (keys []string) {
 }
 
 // overrides returns the settings of the energy, and those of the sampler of an analytic energy.
-func (e *energyFlags) overrides(cmd call) (energy map[string]any, sampler []string, err error) {
+func (e *energyFlags) overrides(cmd console.Call) (energy map[string]any, sampler []string, err error) {
 	energy = map[string]any{}
 	for _, p := range e.sets {
 		key, value, ok := strings.Cut(p, "=")
 		if !ok || key == "" {
-			return nil, nil, flagErrorf("--set", "%q, want key=value", p)
+			return nil, nil, console.FlagErrorf("--set", "%q, want key=value", p)
 		}
 		if !strings.HasPrefix(key, "sampler.") {
 			energy[key] = value
@@ -79,7 +80,7 @@ func (e *energyFlags) overrides(cmd call) (energy map[string]any, sampler []stri
 
 const modelUse = "`file` of an energy: .onnx, .mlir, or fields and couplings as .npz or .safetensors"
 
-// oneOf returns an error unless exactly one source of a distribution is given.
+// console.OneOf returns an error unless exactly one source of a distribution is given.
 func (e *energyFlags) oneOf(run string) error {
 	given := 0
 	for _, name := range []string{run, e.name, e.model} {
@@ -88,7 +89,7 @@ func (e *energyFlags) oneOf(run string) error {
 		}
 	}
 	if given != 1 {
-		return usageErrorf("want one of --run DIR, --energy NAME and --model FILE")
+		return console.UsageErrorf("want one of --run DIR, --energy NAME and --model FILE")
 	}
 	return nil
 }
@@ -103,19 +104,19 @@ type energyOf struct {
 func (e *energyOf) spins() bool { return e.file != nil && e.file.Spins }
 
 // request returns what the flags say about sampling an energy from a file.
-func (e *energyFlags) request(cmd call, ladder *ladderFlags, length sampling.Length) sampling.Request {
+func (e *energyFlags) request(cmd console.Call, ladder *ladderFlags, length sampling.Length) sampling.Request {
 	return sampling.Request{Length: length, Sampler: e.samplerKeys(cmd), Tempering: ladder.keys(cmd), OnDevice: slices.ContainsFunc(kernelFlagNames, cmd.Flags().Changed)}
 }
 
 // read makes the energy of the flags, and the sampler of an analytic one. params are the weights of an energy from JAX.
-func (e *energyFlags) read(cmd call, params string) (*energyOf, samplers.Config, error) {
+func (e *energyFlags) read(cmd console.Call, params string) (*energyOf, samplers.Config, error) {
 	fail := func(err error) (*energyOf, samplers.Config, error) { return nil, samplers.Config{}, err }
 	energyOptions, samplerOptions, err := e.overrides(cmd)
 	if err != nil {
 		return fail(err)
 	}
 	if (samplers.Config{Kind: e.sampler}).IsFlow() {
-		return fail(flagErrorf("--sampler", "flow follows a field from noise to data, use --run of a model that is one"))
+		return fail(console.FlagErrorf("--sampler", "flow follows a field from noise to data, use --run of a model that is one"))
 	}
 	out := &energyOf{name: e.name}
 	if e.model != "" {
@@ -125,7 +126,7 @@ func (e *energyFlags) read(cmd call, params string) (*energyOf, samplers.Config,
 		out.name, out.energy = out.file.Name, out.file.Energy
 	} else {
 		if params != "" {
-			return fail(flagErrorf("--params", "works only with --run and --model; an analytic energy has no weights"))
+			return fail(console.FlagErrorf("--params", "works only with --run and --model; an analytic energy has no weights"))
 		}
 		if out.energy, err = analyticEnergy(cmd, e.name, e.dim, energyOptions); err != nil {
 			return fail(err)
@@ -136,16 +137,16 @@ func (e *energyFlags) read(cmd call, params string) (*energyOf, samplers.Config,
 	}
 	sampler, err := sampling.SamplerConfig(samplerOptions)
 	if err != nil {
-		return fail(usageError{err})
+		return fail(console.UsageError{Err: err})
 	}
 	return out, sampler, nil
 }
 
 // readModel reads an energy from a file and prints its notes. dim is the dimension of points if the file does not fix it.
-func readModel(cmd call, path string, o sampling.EnergyFileOptions, dim int) (*sampling.FileEnergy, error) {
+func readModel(cmd console.Call, path string, o sampling.EnergyFileOptions, dim int) (*sampling.FileEnergy, error) {
 	if k := keptFor(cmd); k != nil {
 		if len(o.Settings) > 0 {
-			return nil, flagErrorf("--set", "the model was read when the session began: only settings of the sampler can change, sampler.key=value")
+			return nil, console.FlagErrorf("--set", "the model was read when the session began: only settings of the sampler can change, sampler.key=value")
 		}
 		return k.model, nil
 	}
@@ -153,7 +154,7 @@ func readModel(cmd call, path string, o sampling.EnergyFileOptions, dim int) (*s
 }
 
 // readEnergyFile is readModel for a file that is not the session's.
-func readEnergyFile(cmd call, path string, o sampling.EnergyFileOptions, dim int) (*sampling.FileEnergy, error) {
+func readEnergyFile(cmd console.Call, path string, o sampling.EnergyFileOptions, dim int) (*sampling.FileEnergy, error) {
 	e, err := sampling.ReadEnergy(path, o)
 	if err != nil && o.Dim == 0 && dim > 0 {
 		o.Dim = dim
@@ -164,7 +165,7 @@ func readEnergyFile(cmd call, path string, o sampling.EnergyFileOptions, dim int
 	if err != nil {
 		return nil, err
 	}
-	if err := printFileNotes(cmd.ErrOrStderr(), path, e.Notes); err != nil {
+	if err := console.PrintFileNotes(cmd.ErrOrStderr(), path, e.Notes); err != nil {
 		return nil, err
 	}
 	return e, nil
@@ -181,7 +182,7 @@ type sampleFiles struct {
 }
 
 // sample draws at each temperature. share is called with the open backend and the options of the first one.
-func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s sampling.SampleOptions, stop *stopFlags, flags backendFlags,
+func (e *energyFlags) sample(cmd console.Call, of *energyOf, to sampleFiles, s sampling.SampleOptions, stop *stopFlags, flags backendFlags,
 	share func(*backend.Backend, sampling.SampleOptions) error) (last drawnStates, err error) {
 	betas, err := numbersIn("beta", to.betas, 0)
 	if err != nil {
@@ -189,25 +190,25 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s sampling.
 	}
 	sampler := s.Sampler
 	if len(betas) > 1 && to.posterior.report != "" {
-		return last, flagErrorf("--beta", "%s, want one with --report", to.betas)
+		return last, console.FlagErrorf("--beta", "%s, want one with --report", to.betas)
 	}
 	if len(betas) > 1 && (e.diagnostics != "" || to.temperingOut != "") {
-		return last, flagErrorf("--beta", "%s, want one with --diagnostics and --tempering-out", to.betas)
+		return last, console.FlagErrorf("--beta", "%s, want one with --diagnostics and --tempering-out", to.betas)
 	}
 	for _, s.Beta = range betas {
 		if !(s.Beta > 0) {
-			return last, flagErrorf("--beta", "%s, want positive numbers", to.betas)
+			return last, console.FlagErrorf("--beta", "%s, want positive numbers", to.betas)
 		}
 		if err := s.Validate(); err != nil {
-			return last, usageError{err}
+			return last, console.UsageError{Err: err}
 		}
 	}
 	if s.Tempering.Rungs > 1 {
 		if err := sampling.CheckNormalisable(of.energy, sampler); err != nil {
-			return last, flagErrorf("--energy", "%w", err)
+			return last, console.FlagErrorf("--energy", "%w", err)
 		}
 	}
-	feed := listenerOf(cmd).feed
+	feed := console.ListenerOf(cmd).Feed
 	feed.Phase(runlog.PhaseCompile, 0, 0)
 	b, err := flags.open(cmd)
 	if err != nil {
@@ -230,7 +231,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s sampling.
 		rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: to.show}
 		s.Each, s.Scan = rounds.add, rounds.scan
 		if len(betas) > 1 {
-			if err := printf(cmd.ErrOrStderr(), "β = %g:\n", s.Beta); err != nil {
+			if err := console.Printf(cmd.ErrOrStderr(), "β = %g:\n", s.Beta); err != nil {
 				return last, err
 			}
 		}
@@ -240,7 +241,7 @@ func (e *energyFlags) sample(cmd call, of *energyOf, to sampleFiles, s sampling.
 			return last, err
 		}
 		to.posterior.noteFlatPriors(got.Round)
-		drawn := &drawnEnergy{EnergySamples: got, caller: callerOf(cmd), of: of, sampler: sampler, backend: b.Kind()}
+		drawn := &drawnEnergy{EnergySamples: got, caller: console.CallerOf(cmd), of: of, sampler: sampler, backend: b.Kind()}
 		if drawn.files, err = e.write(of.energy.Dim(), to.at(to.out, s.Beta, len(betas) > 1), got); err != nil {
 			return last, err
 		}
@@ -300,7 +301,7 @@ func (to sampleFiles) at(path string, beta float64, several bool) string {
 		return path
 	}
 	ending := ""
-	if formatOf(path) != "" {
+	if console.FormatOf(path) != "" {
 		ending = filepath.Ext(path)
 	}
 	return fmt.Sprintf("%s-%g%s", strings.TrimSuffix(path, ending), beta, ending)

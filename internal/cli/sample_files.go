@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
@@ -17,29 +18,29 @@ func checkSampleFiles(out, diagnostics, temperingOut string, ofRun, trajectory b
 	if ofRun {
 		formats = append(formats, "parquet", "fasta")
 	}
-	if err := checkOutput("--out", out, formats...); err != nil {
+	if err := console.CheckOutput("--out", out, formats...); err != nil {
 		return err
 	}
-	if trajectory && slices.Contains(formats[1:], formatOf(out)) {
-		return flagErrorf("--out", "%s, want a name that ends in .npz with --trajectory", out)
+	if trajectory && slices.Contains(formats[1:], console.FormatOf(out)) {
+		return console.FlagErrorf("--out", "%s, want a name that ends in .npz with --trajectory", out)
 	}
-	if err := checkOutput("--diagnostics", diagnostics, "npz"); err != nil {
+	if err := console.CheckOutput("--diagnostics", diagnostics, "npz"); err != nil {
 		return err
 	}
-	return checkFolderName("--tempering-out", temperingOut)
+	return console.CheckFolderName("--tempering-out", temperingOut)
 }
 
 // checkSamplesOf returns a usage error if the samples of a run cannot have the format that out says.
 func checkSamplesOf(run *runs.Run, out string) error {
-	if formatOf(out) == "fasta" && run.Parts.Data.Letters == "" {
-		return flagErrorf("--out", "%s, but the data of the run are no aligned sequences: want a name that ends in .npz or .csv", out)
+	if console.FormatOf(out) == "fasta" && run.Parts.Data.Letters == "" {
+		return console.FlagErrorf("--out", "%s, but the data of the run are no aligned sequences: want a name that ends in .npz or .csv", out)
 	}
 	return nil
 }
 
 // writeEnergySamples writes samples of dim coordinates as npz, or as a table with their names or x1, x2, … as columns if the name ends in .csv.
 func writeEnergySamples(path string, s *sampling.EnergySamples, dim int) error {
-	if formatOf(path) != "csv" {
+	if console.FormatOf(path) != "csv" {
 		return runs.WriteArrays(path, s.Arrays(dim))
 	}
 	var text bytes.Buffer

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
@@ -29,7 +30,7 @@ var conditionalFlags = slices.Concat([]string{"run", "model", "energy", "dim", "
 	"figure", "output", "burn", "gap", "min-scans", "rungs", "chains", "tempering", "sampler", "steps", "step-size", "tempering-out", "verbose", "backend", "no-install", "events"}, paperFlagNames)
 
 // conditional reports whether the request is for a conditional distribution or a product.
-func (r *sampleRequest) conditional(cmd call) bool {
+func (r *sampleRequest) conditional(cmd console.Call) bool {
 	if len(r.given) > 0 || r.product.asked() {
 		return true
 	}
@@ -45,17 +46,17 @@ func (r *sampleRequest) checkMissing() error {
 	if !r.missing {
 		return nil
 	}
-	if format := formatOf(r.out); r.dir == "" || format != "csv" && format != "parquet" {
-		return flagErrorf("--missing", "needs --run, and --out with a csv or parquet file; an npz file marks such cells in its array missing")
+	if format := console.FormatOf(r.out); r.dir == "" || format != "csv" && format != "parquet" {
+		return console.FlagErrorf("--missing", "needs --run, and --out with a csv or parquet file; an npz file marks such cells in its array missing")
 	}
 	if cfg, err := runs.LoadExperiment(r.dir); err == nil && cfg.Data.Missing != "keep" {
-		return flagErrorf("--missing", "%s was trained on complete rows, want a run with data.missing: keep", r.dir)
+		return console.FlagErrorf("--missing", "%s was trained on complete rows, want a run with data.missing: keep", r.dir)
 	}
 	return nil
 }
 
 // ofConditional returns such a request without its further factors, and refuses the flags that it does not take.
-func (r *sampleRequest) ofConditional(cmd call) (asked query.SampleRequest, err error) {
+func (r *sampleRequest) ofConditional(cmd console.Call) (asked query.SampleRequest, err error) {
 	known := pflag.NewFlagSet("", pflag.ContinueOnError)
 	(&sampleRequest{}).bind(sessionCall{flags: known})
 	known.VisitAll(func(flag *pflag.Flag) {
@@ -84,7 +85,7 @@ func (r *sampleRequest) ofConditional(cmd call) (asked query.SampleRequest, err 
 }
 
 // drawConditional writes the samples of such a request, and prints what is known about them.
-func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (drawn drawnStates, err error) {
+func (r *sampleRequest) drawConditional(cmd console.Call, show runlog.ProgressOptions) (drawn drawnStates, err error) {
 	asked, err := r.ofConditional(cmd)
 	if err != nil {
 		return drawn, err
@@ -121,19 +122,19 @@ func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (
 		conditions = append(conditions, "label "+got.ClassName)
 	}
 	if len(conditions) > 0 {
-		about = "given " + oneLine(strings.Join(conditions, ", "))
+		about = "given " + console.OneLine(strings.Join(conditions, ", "))
 	}
 	if err := r.figure.save(func() (*plots.Figure, error) { return got.Figure(name, about) }); err != nil {
 		return drawn, err
 	}
-	c := callerOf(cmd).For(cmp.Or(got.Task, advice.SampleGiven))
+	c := console.CallerOf(cmd).For(cmp.Or(got.Task, advice.SampleGiven))
 	got.LogZDoubt = ladder.Restate(c, got.LogZDoubt, got.Round)
 	drawn = drawnStates{Samples: len(got.Rows), Out: out, Doubt: got.LogZDoubt, Status: samples.Status, Mixes: got.Reliable, Normalised: &got.Normalised}
 	drawn.Verdict, drawn.Advice = samples.Describe(c)
 	if got.LogZDoubt == "" {
 		drawn.LogZ = &estimate{finite(got.LogZ), finite(got.LogZError)}
 	}
-	lines := []string{wrapped("log Z ", logZOfConditional(got, r.product.asked() || r.guidance != 1)), wrapped("verdict: ", drawn.Verdict)}
+	lines := []string{console.Wrap("log Z ", logZOfConditional(got, r.product.asked() || r.guidance != 1)), console.Wrap("verdict: ", drawn.Verdict)}
 	if t := got.Tempering; t != nil {
 		drawn.Warnings = c.RenderAll(t.Final().Judge().Warnings)
 		lines = append([]string{lines[0]}, formatVerdict(c, t.Final(), drawn.Verdict)...)
@@ -143,11 +144,11 @@ func (r *sampleRequest) drawConditional(cmd call, show runlog.ProgressOptions) (
 	} else if r.temperingOut != "" {
 		lines = append(lines, "--tempering-out: nothing is written, since no ladder was needed")
 	}
-	listenerOf(cmd).feed.Tell("samples", drawn)
+	console.ListenerOf(cmd).Feed.Tell("samples", drawn)
 	if r.output == "json" {
-		return drawn, errors.Join(err, writeJSON(cmd.OutOrStdout(), []drawnStates{drawn}), interrupted(got.Tempering))
+		return drawn, errors.Join(err, console.WriteJSON(cmd.OutOrStdout(), []drawnStates{drawn}), interrupted(got.Tempering))
 	}
-	return drawn, errors.Join(err, printf(cmd.OutOrStdout(), "%s\n%d samples of %s → %s\n", strings.Join(lines, "\n"), len(got.Rows), strings.TrimSpace(name+" "+about), out), interrupted(got.Tempering))
+	return drawn, errors.Join(err, console.Printf(cmd.OutOrStdout(), "%s\n%d samples of %s → %s\n", strings.Join(lines, "\n"), len(got.Rows), strings.TrimSpace(name+" "+about), out), interrupted(got.Tempering))
 }
 
 // name returns the product as a formula.
@@ -180,7 +181,7 @@ func (r *sampleRequest) writeConditional(path string, s *query.Conditional) erro
 	if r.complete {
 		table.Complete()
 	}
-	switch formatOf(path) {
+	switch console.FormatOf(path) {
 	case "csv", "parquet":
 		records := make([][]string, n)
 		for i, row := range s.Rows {

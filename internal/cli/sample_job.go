@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
@@ -46,7 +47,7 @@ const (
 )
 
 // add adds the flags. usual describes the default checkpoint.
-func (j *samplingJobFlags) add(cmd call, usual string) {
+func (j *samplingJobFlags) add(cmd console.Call, usual string) {
 	f := cmd.Flags()
 	f.IntVar(&j.replicas, "replicas", 0, "processes that share the work; under srun, mpirun or torchrun the number of their tasks")
 	f.StringVar(&j.checkpoint, "checkpoint", "", "`file` for the state of the ladders, or "+noCheckpoint+" (default "+usual+")")
@@ -55,18 +56,18 @@ func (j *samplingJobFlags) add(cmd call, usual string) {
 	f.StringVar(&j.network, "interface", "", "`name` of the network interface on which task 0 listens, with --replicas under a launcher (default: all; on one node loopback)")
 }
 
-func (j *samplingJobFlags) check(cmd call) error {
+func (j *samplingJobFlags) check(cmd console.Call) error {
 	switch {
 	case cmd.Flags().Changed("replicas") && (j.replicas < 1 || j.replicas > maxReplicas):
-		return flagErrorf("--replicas", "%d, want 1 to %d", j.replicas, maxReplicas)
+		return console.FlagErrorf("--replicas", "%d, want 1 to %d", j.replicas, maxReplicas)
 	case j.every <= 0:
-		return flagErrorf("--checkpoint-every", "%v, want a positive time, such as 30s", j.every)
+		return console.FlagErrorf("--checkpoint-every", "%v, want a positive time, such as 30s", j.every)
 	case j.resume && j.checkpoint == noCheckpoint:
-		return flagErrorf("--resume", "needs a file, and --checkpoint is %s", noCheckpoint)
+		return console.FlagErrorf("--resume", "needs a file, and --checkpoint is %s", noCheckpoint)
 	case j.network != "" && j.replicas < 2:
-		return flagErrorf("--interface", "needs --replicas of at least 2")
+		return console.FlagErrorf("--interface", "needs --replicas of at least 2")
 	case j.checkpoint != "" && j.checkpoint != noCheckpoint && filepath.Ext(j.checkpoint) != ".checkpoint": // so that no other file is replaced
-		return flagErrorf("--checkpoint", "%s, want a name that ends in .checkpoint, or %s", j.checkpoint, noCheckpoint)
+		return console.FlagErrorf("--checkpoint", "%s, want a name that ends in .checkpoint, or %s", j.checkpoint, noCheckpoint)
 	}
 	return nil
 }
@@ -136,7 +137,7 @@ func (j *samplingJobFlags) shareRun(m *query.Model, set []string) error {
 }
 
 // open returns the checkpoint at a path, with its states if the job resumes; nil for none.
-func (j *samplingJobFlags) open(cmd call, path string) (*sampling.Checkpoint, error) {
+func (j *samplingJobFlags) open(cmd console.Call, path string) (*sampling.Checkpoint, error) {
 	if path == noCheckpoint {
 		return nil, nil
 	}
@@ -159,14 +160,14 @@ func (j *samplingJobFlags) open(cmd call, path string) (*sampling.Checkpoint, er
 }
 
 // jobNote tells people and programs about a job. It ignores errors, since a launcher may close the output of a task that still has to save.
-func jobNote(cmd call, warning bool, format string, args ...any) {
+func jobNote(cmd console.Call, warning bool, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
-	tellNote(cmd, runlog.Note{Code: "sampling", Text: text, Warning: warning})
-	_ = printf(cmd.ErrOrStderr(), "%s\n", text)
+	console.TellNote(cmd, runlog.Note{Code: "sampling", Text: text, Warning: warning})
+	_ = console.Printf(cmd.ErrOrStderr(), "%s\n", text)
 }
 
 // searchNotes returns a function that shows how far a long search for modes is.
-func searchNotes(cmd call) func(posterior.Progress) {
+func searchNotes(cmd console.Call) func(posterior.Progress) {
 	var last time.Time
 	return func(p posterior.Progress) {
 		if last.IsZero() {
@@ -176,7 +177,7 @@ func searchNotes(cmd call) func(posterior.Progress) {
 			return
 		}
 		last = time.Now()
-		listenerOf(cmd).feed.Tell("search", p)
-		_ = printf(cmd.ErrOrStderr(), "searching for modes (%s): %d found, %d gradients\n", p.Phase, p.Modes, p.Gradients)
+		console.ListenerOf(cmd).Feed.Tell("search", p)
+		_ = console.Printf(cmd.ErrOrStderr(), "searching for modes (%s): %d found, %d gradients\n", p.Phase, p.Modes, p.Gradients)
 	}
 }

@@ -12,9 +12,11 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
 	"github.com/kelvin-ebm/kelvin/internal/energy/probes"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
@@ -46,7 +48,7 @@ var (
 		"thin", "diagnostics", "check-serial"}
 )
 
-func (p *posteriorFlags) add(cmd call) {
+func (p *posteriorFlags) add(cmd console.Call) {
 	f := cmd.Flags()
 	f.StringVar(&p.lower, "lower", "", "lower `bounds` of the coordinates, with --model: a number, or one per coordinate, such as 0,-inf")
 	f.StringVar(&p.upper, "upper", "", "upper `bounds`, as --lower")
@@ -87,35 +89,35 @@ func (p *posteriorFlags) writeProbes() error {
 }
 
 // apply adds the flags to the plan, or refuses them if the user has chosen a part of the kernel or of the ladder.
-func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, s *sampling.SampleOptions) error {
+func (p *posteriorFlags) apply(cmd console.Call, e *energyFlags, of *energyOf, s *sampling.SampleOptions) error {
 	dim, f := of.energy.Dim(), cmd.Flags()
 	if err := advice.CheckAccepted(p.accepted); err != nil {
-		return flagErrorf("--accept", "%w", err)
+		return console.FlagErrorf("--accept", "%w", err)
 	}
 	*s = sampling.Accepting(sampling.Named(*s, p.names), p.accepted)
 	if err := (posterior.Options{Names: p.names}).Validate(dim); err != nil {
-		return advice.WithFlag("--names", usageErrorf("--%w", err))
+		return advice.WithFlag("--names", console.UsageErrorf("--%w", err))
 	}
 	_, discrete := of.energy.(models.Discrete)
 	switch own := slices.IndexFunc(kernelFlagNames, f.Changed); {
 	case of.file == nil || discrete:
-		return refuseFlags(cmd, "works only with --model, for real numbers", posteriorFlagNames...)
+		return console.RefuseFlags(cmd, "works only with --model, for real numbers", posteriorFlagNames...)
 	case s.Tempering.Rungs < 2:
-		return refuseFlags(cmd, "needs a ladder, give --rungs of at least 2", posteriorFlagNames...)
+		return console.RefuseFlags(cmd, "needs a ladder, give --rungs of at least 2", posteriorFlagNames...)
 	case own >= 0:
-		return refuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out --"+kernelFlagNames[own], posteriorFlagNames...)
+		return console.RefuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out --"+kernelFlagNames[own], posteriorFlagNames...)
 	case slices.ContainsFunc(e.sets, func(set string) bool { return strings.HasPrefix(set, "sampler.") }):
-		return refuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out the keys of the sampler", posteriorFlagNames...)
+		return console.RefuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out the keys of the sampler", posteriorFlagNames...)
 	case sampling.AutomaticOf(*s) == nil:
-		return refuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out --tempering", posteriorFlagNames...)
+		return console.RefuseFlags(cmd, "works only if Kelvin chooses the kernel and the reference: leave out --tempering", posteriorFlagNames...)
 	}
 	for name, v := range map[string]float64{"scale": p.scale, "ess": p.ess, "log-z-error": p.logZError} {
 		if f.Changed(name) && !(v > 0 && v < math.Inf(1)) {
-			return flagErrorf("--"+name, "%g, want a positive number", v)
+			return console.FlagErrorf("--"+name, "%g, want a positive number", v)
 		}
 	}
 	if f.Changed("max-calls") && p.maxCalls < posterior.MinCalls {
-		return flagErrorf("--max-calls", "%d, want at least %d", p.maxCalls, posterior.MinCalls)
+		return console.FlagErrorf("--max-calls", "%d, want at least %d", p.maxCalls, posterior.MinCalls)
 	}
 	o := sampling.AutomaticOf(*s)
 	o.MaxCalls, o.NoGradients, o.Periodic = p.maxCalls, p.noGradients, p.periodic
@@ -134,7 +136,7 @@ func (p *posteriorFlags) apply(cmd call, e *energyFlags, of *energyOf, s *sampli
 		return err
 	}
 	if err := o.Validate(dim); err != nil {
-		return usageError{err}
+		return console.UsageError{Err: err}
 	}
 	if p.probes != "" {
 		*s = sampling.Recorded(*s, &p.recorder)
@@ -150,18 +152,18 @@ func boundsIn(flag, text string, dim int) (bounds []float64, err error) {
 	for part := range strings.SplitSeq(strings.Trim(text, "[]"), ",") {
 		v, err := strconv.ParseFloat(strings.TrimSpace(part), 64)
 		if err != nil || math.IsNaN(v) {
-			return nil, flagErrorf("--"+flag, "%q, want a number, or several as 0,-inf", text)
+			return nil, console.FlagErrorf("--"+flag, "%q, want a number, or several as 0,-inf", text)
 		}
 		bounds = append(bounds, v)
 	}
 	if len(bounds) != 1 && len(bounds) != dim {
-		return nil, flagErrorf("--"+flag, "%d numbers, want one, or %d as a state has", len(bounds), dim)
+		return nil, console.FlagErrorf("--"+flag, "%d numbers, want one, or %d as a state has", len(bounds), dim)
 	}
 	return slices.Repeat(bounds, dim/len(bounds)), nil
 }
 
 // rowsIn reads the states [n·dim] of a file; nil for "".
-func rowsIn(cmd call, path string, dim int) ([]float64, error) {
+func rowsIn(cmd console.Call, path string, dim int) ([]float64, error) {
 	if path == "" {
 		return nil, nil
 	}
@@ -186,7 +188,7 @@ func (d *drawnEnergy) writeReport(dir string) (string, error) {
 		return "", err
 	}
 	r, dim := d.Round, d.of.energy.Dim()
-	page := plots.ReportData{Name: d.of.name, Subtitle: fmt.Sprintf("%d samples from %d ladders", len(d.Energy), d.Chains), Answers: d.answers(), Warnings: d.warnings(), Footer: "Kelvin " + version()}
+	page := plots.ReportData{Name: d.of.name, Subtitle: fmt.Sprintf("%d samples from %d ladders", len(d.Energy), d.Chains), Answers: d.answers(), Warnings: d.warnings(), Footer: "Kelvin " + replica.Version()}
 	if r.LogZDoubt() == "" {
 		note := cmp.Or(mixing.LogZMark(r.CheckCodes), "nats")
 		page.Numbers = append(page.Numbers, plots.Number{Label: "log Z", Value: sampling.Uncertain(r.LogZ.Bridge, r.LogZ.BridgeErr), Note: note})

@@ -17,6 +17,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
@@ -40,10 +41,10 @@ func isOtherReplica(cmd *cobra.Command) bool {
 		return false
 	}
 	place, _ := launch.Find(os.Getenv)
-	return place.Rank > 0 && flagValue(cmd, "replicas") == strconv.Itoa(place.Size)
+	return place.Rank > 0 && console.FlagValue(cmd, "replicas") == strconv.Itoa(place.Size)
 }
 
-func (j *samplingJobFlags) launchOptions(cmd call, dir string, place launch.Place) launch.Options {
+func (j *samplingJobFlags) launchOptions(cmd console.Call, dir string, place launch.Place) launch.Options {
 	say := func(format string, args ...any) { jobNote(cmd, false, format, args...) }
 	return launch.Options{Dir: dir, Place: place, Interface: j.network, Patience: replicaPatience, Say: say}
 }
@@ -66,7 +67,7 @@ func (j *samplingJobFlags) follow(cmd *cobra.Command, dir string, b backendFlags
 	if _, err := place.TakeGPU(); err != nil {
 		return err
 	}
-	o := replica.Options{BuildOffer: runjob.Replicated, Backend: b.options(cmd.ErrOrStderr()), Version: version(), Patience: replicaPatience}
+	o := replica.Options{BuildOffer: runjob.Replicated, Backend: b.options(cmd.ErrOrStderr()), Version: replica.Version(), Patience: replicaPatience}
 	return member.Work(ctx, taskWork(member, place.Rank, o))
 }
 
@@ -74,7 +75,7 @@ func (j *samplingJobFlags) follow(cmd *cobra.Command, dir string, b backendFlags
 type samplingReplicas struct {
 	size   int
 	ctx    context.Context // of the job; under a launcher it also ends at a signal to any task, and before the time limit
-	notes  call            // for other goroutines, since the command's context will change
+	notes  console.Call    // for other goroutines, since the command's context will change
 	leader *launch.Leader  // nil for child processes
 
 	failed  atomic.Int32 // replicas that will not come
@@ -92,17 +93,17 @@ func (r *samplingReplicas) close() {
 func (r *samplingReplicas) warn(text string) { jobNote(r.notes, true, "%s", text) }
 
 // lead prepares the replicas. The tasks of a launcher find each other through a folder.
-func (j *samplingJobFlags) lead(cmd call, dir string) (*samplingReplicas, error) {
+func (j *samplingJobFlags) lead(cmd console.Call, dir string) (*samplingReplicas, error) {
 	place, err := launch.Find(os.Getenv)
 	if err != nil {
-		return nil, usageError{err}
+		return nil, console.UsageError{Err: err}
 	}
 	r := &samplingReplicas{size: j.replicas, ctx: cmd.Context(), notes: sessionCall{ctx: cmd.Context(), notes: cmd.ErrOrStderr()}}
 	switch {
 	case place.Size == j.replicas && place.Size > 1:
 		err = r.gather(j.launchOptions(r.notes, dir, place))
 	case place.Size > 1:
-		err = flagErrorf("--replicas", "%d, want the %d tasks that %s has started", j.replicas, place.Size, place.Launcher)
+		err = console.FlagErrorf("--replicas", "%d, want the %d tasks that %s has started", j.replicas, place.Size, place.Launcher)
 	}
 	if err != nil {
 		r.close()
@@ -128,10 +129,10 @@ func (r *samplingReplicas) start(b *backend.Backend, sample *samplejob.Sampling,
 		return nil, err
 	}
 	r.onClose(server.Close)
-	local := samplejob.NewLocal(samplejob.LocalOptions{Server: server, Token: listen.Token, Version: version(), Backend: b, Helpers: r.size - 1, Works: true, Say: r.warn})
+	local := samplejob.NewLocal(samplejob.LocalOptions{Server: server, Token: listen.Token, Version: replica.Version(), Backend: b, Helpers: r.size - 1, Works: true, Say: r.warn})
 	fleet, err := coordinator.New(r.ctx, coordinator.Config{
 		Server: server, Token: listen.Token, Experiment: replica.Offer{Experiment: text, Files: files}, Layout: spec.Layout(), Averaging: spec.Averaging(),
-		Platform: replica.Platform(version(), b.Fingerprint().String()), Notice: r.warn, Waits: func(bool) {},
+		Platform: replica.Platform(replica.Version(), b.Fingerprint().String()), Notice: r.warn, Waits: func(bool) {},
 	})
 	if err != nil {
 		local.Close()
@@ -166,7 +167,7 @@ func (r *samplingReplicas) spawn(child launch.Child, b *backend.Backend) error {
 	for id := 0; id < r.size && b.Kind() == backend.CUDA; id++ {
 		card, err := backend.DeviceBeside(id)
 		if err != nil {
-			return flagErrorf("--replicas", "%w", err)
+			return console.FlagErrorf("--replicas", "%w", err)
 		}
 		child.Cards = append(child.Cards, card)
 	}

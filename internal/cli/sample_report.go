@@ -10,6 +10,7 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/table"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -30,7 +31,7 @@ type drawnEnergy struct {
 }
 
 func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
-	t := newTable(w, "coordinate", "mean", "± se", "known", "variance", "known")
+	t := console.NewTable(w, "coordinate", "mean", "± se", "known", "variance", "known")
 	at := ""
 	if d.Beta != 1 {
 		at = fmt.Sprintf(", β %g", d.Beta)
@@ -79,7 +80,7 @@ func (d *drawnEnergy) print(w io.Writer, stop *stopFlags, verbose bool) error {
 	if len(d.Energy) == 0 && interrupted(d.Tempering) == nil {
 		lines = append(lines, "warning: no samples were written, since the scans ended before the first: use more --scans or a smaller --gap")
 	}
-	return printf(w, "%s\n", strings.Join(append(lines, d.files...), "\n"))
+	return console.Printf(w, "%s\n", strings.Join(append(lines, d.files...), "\n"))
 }
 
 // answers returns the questions with which the report of a ladder's samples begins.
@@ -130,7 +131,7 @@ func printTemperatures(w io.Writer, all []*drawnEnergy) error {
 			}
 		}
 	}
-	s := &sheet{header: append(header, "verdict")}
+	s := &console.Sheet{Header: append(header, "verdict")}
 	for _, d := range all {
 		row := []any{fmt.Sprintf("%g", d.Beta)}
 		for _, name := range header[1:] {
@@ -146,13 +147,13 @@ func printTemperatures(w io.Writer, all []*drawnEnergy) error {
 		if d.Round != nil {
 			verdict = d.Round.Status().Phrase()
 		}
-		s.row(append(row, verdict)...)
+		s.Row(append(row, verdict)...)
 		if d.Round == nil || !d.Round.Mixes() || slices.ContainsFunc(d.Round.Advice(), func(a tempering.Advice) bool { return a.Level == "warn" }) {
-			s.notes = append(s.notes, wrapped(fmt.Sprintf("β %g: ", d.Beta), ladder.Restate(d.caller, d.Verdict(), d.Round)))
+			s.Notes = append(s.Notes, console.Wrap(fmt.Sprintf("β %g: ", d.Beta), ladder.Restate(d.caller, d.Verdict(), d.Round)))
 		}
-		s.notes = append(s.notes, strings.Join(d.files, "\n"))
+		s.Notes = append(s.Notes, strings.Join(d.files, "\n"))
 	}
-	return s.render(w, false)
+	return s.Render(w, false)
 }
 
 // writeDrawn writes the results as JSON: a list with an element for each temperature.
@@ -210,7 +211,7 @@ func writeDrawn(w io.Writer, all []*drawnEnergy) error {
 		}
 		out = append(out, o)
 	}
-	return writeJSON(w, out)
+	return console.WriteJSON(w, out)
 }
 
 // drawnStates is the JSON output about samples: their file and their quality.

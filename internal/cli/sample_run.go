@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
@@ -18,31 +19,31 @@ import (
 // This file is sample with --run, and without conditions.
 
 // ofRun returns the request for a trained model, and refuses the flags that no run takes.
-func (r *sampleRequest) ofRun(cmd call) (asked query.SampleRequest, err error) {
+func (r *sampleRequest) ofRun(cmd console.Call) (asked query.SampleRequest, err error) {
 	asked = r.request(cmd)
 	asked.Set, asked.NeedsLadder = overrideSets(cmd, samplingKeys), r.temperingOut != ""
 	if asked.AlongPastModels, err = r.ladder.along(cmd); err != nil {
 		return asked, err
 	}
-	if err := refuseFlags(cmd, "works only with --energy and --model; for a run, --weight multiplies the energy", "beta"); err != nil {
+	if err := console.RefuseFlags(cmd, "works only with --energy and --model; for a run, --weight multiplies the energy", "beta"); err != nil {
 		return asked, err
 	}
 	own := slices.DeleteFunc(slices.Clone(ladderFlagNames), func(name string) bool { return name == "path" || name == "chains" || name == "rungs" })
-	if err := refuseFlags(cmd, "works only with --energy and --model; a run has its own model and ladder, see its experiment.yaml",
+	if err := console.RefuseFlags(cmd, "works only with --energy and --model; a run has its own model and ladder, see its experiment.yaml",
 		append([]string{"thin", "diagnostics", "output", "dim"}, own...)...); err != nil {
 		return asked, err
 	}
-	return asked, refuseFlags(cmd, "works only with --energy; `coordinator tempering` tunes and checks the ladder of a run", "tune", "check-serial")
+	return asked, console.RefuseFlags(cmd, "works only with --energy; `coordinator tempering` tunes and checks the ladder of a run", "tune", "check-serial")
 }
 
 // checkWithRun refuses files and flags of the command that do not suit an open run.
-func (r *sampleRequest) checkWithRun(cmd call, m *query.Model, along bool) error {
+func (r *sampleRequest) checkWithRun(cmd console.Call, m *query.Model, along bool) error {
 	if err := checkSamplesOf(m.Run(), r.outFile()); err != nil {
 		return err
 	}
 	// FID tools read a whole folder, so images of an earlier call would count too. A missing folder is made, and other errors show then.
 	if entries, _ := os.ReadDir(r.png); len(entries) > 0 && !cmd.Flags().Changed("resume") {
-		return flagErrorf("--png", "%s has %d files, want a new or an empty folder", r.png, len(entries))
+		return console.FlagErrorf("--png", "%s has %d files, want a new or an empty folder", r.png, len(entries))
 	}
 	if err := r.checkQuick(cmd); err != nil {
 		return err
@@ -51,38 +52,38 @@ func (r *sampleRequest) checkWithRun(cmd call, m *query.Model, along bool) error
 		m = changed
 	}
 	if m.Run().Parts.Config.Sampler.Repels() {
-		return refuseFlags(cmd, "does not work with sampler.repulsion, which runs one chain for each sample and no ladder",
+		return console.RefuseFlags(cmd, "does not work with sampler.repulsion, which runs one chain for each sample and no ladder",
 			slices.Concat(stopFlagNames, []string{"tempering-out", "replicas", "resume", "chains"})...)
 	}
 	switch {
 	case m.SearchesModes():
-		return refuseFlags(cmd, "needs a ladder, and a descent has none: leave out one of the two",
+		return console.RefuseFlags(cmd, "needs a ladder, and a descent has none: leave out one of the two",
 			slices.Concat(stopFlagNames, []string{"tempering-out", "replicas", "resume"})...)
 	case r.posterior.starts == query.StartsSubfamilies:
-		return refuseFlags(cmd, "does not work with the ladders of subfamilies, which choose their own size and length: leave it out, or use --min-scans",
+		return console.RefuseFlags(cmd, "does not work with the ladders of subfamilies, which choose their own size and length: leave it out, or use --min-scans",
 			slices.Concat(stopFlagNames, []string{"rungs", "chains"})...)
 	case r.posterior.starts != "" && r.posterior.starts != query.StartsReference:
-		return refuseFlags(cmd, "needs a ladder, and chains that start at rows have none: leave out one of the two",
+		return console.RefuseFlags(cmd, "needs a ladder, and chains that start at rows have none: leave out one of the two",
 			slices.Concat(stopFlagNames, []string{"tempering-out", "replicas", "resume", "rungs", "chains"})...)
 	case along:
-		return refuseFlags(cmd, "does not work along past models: leave out one of the two", "replicas", "resume")
+		return console.RefuseFlags(cmd, "does not work along past models: leave out one of the two", "replicas", "resume")
 	case !m.HasLadder():
-		return refuseFlags(cmd, "needs a ladder, and "+r.dir+" has none", slices.Concat(stopFlagNames, []string{"tempering-out"})...)
+		return console.RefuseFlags(cmd, "needs a ladder, and "+r.dir+" has none", slices.Concat(stopFlagNames, []string{"tempering-out"})...)
 	}
 	return nil
 }
 
 // checkQuick refuses the flags that --quick would ignore.
-func (r *sampleRequest) checkQuick(cmd call) error {
+func (r *sampleRequest) checkQuick(cmd console.Call) error {
 	if !r.quick {
 		return nil
 	}
 	ofChains := slices.Concat(stopFlagNames, []string{"burn", "gap", "trajectory", "tempering-out", "chains", "sampler", "steps", "step-size", "noise-scale"})
-	return refuseFlags(cmd, "is about chains, and --quick runs none: leave one of the two out", ofChains...)
+	return console.RefuseFlags(cmd, "is about chains, and --quick runs none: leave one of the two out", ofChains...)
 }
 
 // drawRun writes the samples of a trained model, and prints what is known about them.
-func (r *sampleRequest) drawRun(cmd call, show runlog.ProgressOptions) (drawn drawnStates, err error) {
+func (r *sampleRequest) drawRun(cmd console.Call, show runlog.ProgressOptions) (drawn drawnStates, err error) {
 	asked, err := r.ofRun(cmd)
 	if err != nil {
 		return drawn, err
@@ -116,20 +117,20 @@ func (r *sampleRequest) drawRun(cmd call, show runlog.ProgressOptions) (drawn dr
 			return drawn, err
 		}
 	}
-	verdict, problems := got.Describe(callerOf(cmd))
-	drawn = drawnObject(callerOf(cmd), n, out, x.Tempering, x.Round, verdict)
+	verdict, problems := got.Describe(console.CallerOf(cmd))
+	drawn = drawnObject(console.CallerOf(cmd), n, out, x.Tempering, x.Round, verdict)
 	if got.Starts != "" {
 		drawn.Starts, drawn.Status, drawn.Advice = got.Starts, got.Status, problems
 	}
 	if model.IsDirect(x) {
 		drawn.Mixes, drawn.Status = got.Mixes, got.Status
 	}
-	listenerOf(cmd).feed.Tell("samples", drawn)
+	console.ListenerOf(cmd).Feed.Tell("samples", drawn)
 	lines, err := r.runVerdictLines(cmd, got, show)
 	if err != nil {
 		return drawn, err
 	}
-	if err := printf(cmd.OutOrStdout(), "%s%d samples of %s → %s\n", strings.Join(append(lines, ""), "\n"), n, got.Run.Parts.Config.Name, out); err != nil {
+	if err := console.Printf(cmd.OutOrStdout(), "%s%d samples of %s → %s\n", strings.Join(append(lines, ""), "\n"), n, got.Run.Parts.Config.Name, out); err != nil {
 		return drawn, err
 	}
 	return drawn, interrupted(x.Tempering)
@@ -152,15 +153,15 @@ func (r *sampleRequest) writeRunSamples(got *query.Samples) (out string, err err
 }
 
 // runVerdictLines returns what the chains have found, and writes the file of --tempering-out.
-func (r *sampleRequest) runVerdictLines(cmd call, got *query.Samples, show runlog.ProgressOptions) (lines []string, err error) {
-	t, c := got.States.Tempering, callerOf(cmd)
+func (r *sampleRequest) runVerdictLines(cmd console.Call, got *query.Samples, show runlog.ProgressOptions) (lines []string, err error) {
+	t, c := got.States.Tempering, console.CallerOf(cmd)
 	verdict, _ := got.Describe(c)
 	if t == nil {
 		if r.quick || got.Starts != "" {
-			lines = []string{wrapped("", verdict)}
+			lines = []string{console.Wrap("", verdict)}
 		}
 		if model.IsDirect(got.States) {
-			lines = []string{wrapped("verdict: ", verdict)}
+			lines = []string{console.Wrap("verdict: ", verdict)}
 		}
 		if got.States.Round != nil {
 			lines = append(lines, verdictLines(c, got.States.Round)...)

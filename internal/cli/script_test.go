@@ -21,7 +21,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
-	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testinputs"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -58,7 +57,7 @@ func poolReplica() {
 		defer c.Close()
 		ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 		defer stop()
-		return replica.Pool(ctx, replica.PoolOptions{Coordinators: c, Options: replica.Options{ID: id, BuildOffer: runjob.Replicated, Version: version(), Log: slog.New(slog.NewTextHandler(os.Stderr, nil))}})
+		return replica.Pool(ctx, replica.PoolOptions{Coordinators: c, Options: replica.Options{ID: id, BuildOffer: runjob.Replicated, Version: replica.Version(), Log: slog.New(slog.NewTextHandler(os.Stderr, nil))}})
 	}
 	if err := work(os.Args[1], os.Args[2], os.Args[3]); err != nil && !errors.Is(err, replica.ErrPreempted) {
 		fmt.Fprintln(os.Stderr, "error:", err)
@@ -172,30 +171,6 @@ func waitFor(ts *testscript.TestScript, neg bool, args []string) {
 		}
 	}
 	ts.Fatalf("%s: still nothing in it after a minute", args[0])
-}
-
-func TestExitCodes(t *testing.T) {
-	for _, tc := range []struct {
-		err  error
-		want int
-	}{
-		{errors.New("any"), 1},
-		{usageErrorf("--x: wrong"), 2},
-		{fmt.Errorf("run x: %w", runs.ErrNoRun), 3},
-		{fmt.Errorf("output folder x: %w", runs.ErrRunExists), 4},
-		{fmt.Errorf("%w at step 3", runs.ErrInterrupted), 130},
-		{fmt.Errorf("sampling: %w", context.Canceled), 130},
-		{fmt.Errorf("get: %w", &api.Error{Code: api.Conflict}), 4},
-		{fmt.Errorf("get: %w", &api.Error{Code: api.Forbidden}), 5},
-		{fmt.Errorf("get: %w", &api.Error{Code: api.NoLeader}), 6},
-		{fmt.Errorf("get: %w", &api.Error{Code: api.Timeout, Cause: context.Canceled}), 130},
-		{fmt.Errorf("wait: %w", context.DeadlineExceeded), 7},
-		{fmt.Errorf("verify: %w", partialError{errors.New("2 of 3")}), 8},
-	} {
-		if got := exitCode(tc.err); got != tc.want {
-			t.Errorf("%v: exit code %d, want %d", tc.err, got, tc.want)
-		}
-	}
 }
 
 // compareArchives is the command cmpzip A B: two zip files have the same members. Their bytes depend on the release of Go that has compressed them.

@@ -15,9 +15,11 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -45,7 +47,7 @@ type kept struct {
 type keptKey struct{}
 
 // keptFor returns what the session keeps for the command; nil outside of a session.
-func keptFor(cmd call) *kept {
+func keptFor(cmd console.Call) *kept {
 	k, _ := cmd.Context().Value(keptKey{}).(*kept)
 	return k
 }
@@ -74,7 +76,7 @@ ready. Requests are answered one after another, until standard input ends. A req
 most 10 million samples.`,
 		Example: `  coordinator session --run runs/two-moons < requests.jsonl
   coordinator session --model energy.onnx --dim 3 < requests.jsonl`,
-		Args: noArgs,
+		Args: console.NoArgs,
 	}
 	f := cmd.Flags()
 	f.StringVar(&dir, "run", "", "the folder of a run")
@@ -85,10 +87,10 @@ most 10 million samples.`,
 	b.addParams(cmd, "instead of the run's, with --run; those of the .mlir of JAX, with --model")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) (err error) {
 		if (dir == "") == (energy.model == "") {
-			return usageErrorf("want one of --run DIR and --model FILE")
+			return console.UsageErrorf("want one of --run DIR and --model FILE")
 		}
 		if dir != "" && (energy.dim != 0 || energy.sets != nil) {
-			return flagErrorf("--dim, --set", "work only with --model; a run has its own model")
+			return console.FlagErrorf("--dim, --set", "work only with --model; a run has its own model")
 		}
 		s := &session{cmd: cmd, out: cmd.OutOrStdout(), source: "run", path: dir}
 		var free func() error
@@ -128,7 +130,7 @@ func keepModel(cmd *cobra.Command, e *energyFlags, b backendFlags) (*kept, func(
 		return nil, nil, err
 	}
 	if len(sampler) > 1 { // its kind is always there
-		return nil, nil, flagErrorf("--set", "sampler.%s: set it in the request that draws", sampler[1])
+		return nil, nil, console.FlagErrorf("--set", "sampler.%s: set it in the request that draws", sampler[1])
 	}
 	k := &kept{programs: &engine.Programs{}}
 	if k.model, err = readModel(cmd, e.model, sampling.EnergyFileOptions{Dim: e.dim, Weights: b.params, Settings: settings}, 0); err != nil {
@@ -190,7 +192,7 @@ type answer struct {
 }
 
 func (s *session) serve(ctx context.Context, in io.Reader) error {
-	first := ready{Event: "ready", Backend: s.device.Kind(), Version: version()}
+	first := ready{Event: "ready", Backend: s.device.Kind(), Version: replica.Version()}
 	if c := s.asked.Context(); c != nil {
 		first.Context = &readyContext{c.Shape, s.asked.ContextColumns(), s.run.Parts.Data.Shape, s.run.Parts.Config.Data.HasLabelContext(), s.asked.FittedLogZ()}
 	}
@@ -207,7 +209,7 @@ func (s *session) serve(ctx context.Context, in io.Reader) error {
 }
 
 // answerAll calls answer for one request after another, until the input or ctx ends. Its error means that the reader has ended.
-func answerAll(ctx context.Context, cmd call, in io.Reader, answer func(context.Context, request) error) error {
+func answerAll(ctx context.Context, cmd console.Call, in io.Reader, answer func(context.Context, request) error) error {
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
 	lines := make(chan request)
@@ -238,7 +240,7 @@ func (s *session) write(object any) error {
 	if err != nil {
 		return err
 	}
-	return printf(s.out, "%s\n", raw)
+	return console.Printf(s.out, "%s\n", raw)
 }
 
 // request is a line of standard input, or an error.
@@ -254,7 +256,7 @@ func read(ctx context.Context, in io.Reader, lines chan<- request) {
 		line, err := r.ReadSlice('\n')
 		next := request{line: bytes.Clone(bytes.TrimSpace(line))}
 		for errors.Is(err, bufio.ErrBufferFull) {
-			next = request{err: usageErrorf("a request of more than %d KiB: send arrays as files", maxRequestBytes>>10)}
+			next = request{err: console.UsageErrorf("a request of more than %d KiB: send arrays as files", maxRequestBytes>>10)}
 			_, err = r.ReadSlice('\n')
 		}
 		if len(next.line) > 0 || next.err != nil {
@@ -272,15 +274,15 @@ func read(ctx context.Context, in io.Reader, lines chan<- request) {
 
 // operation is a typed request. Its fields are the flags of the command that does the same.
 type operation interface {
-	bind(cmd call)                // names the fields, and sets their defaults
-	answer(cmd call) (any, error) // does the work; the result is sent as JSON
+	bind(cmd console.Call)                // names the fields, and sets their defaults
+	answer(cmd console.Call) (any, error) // does the work; the result is sent as JSON
 }
 
 // onPoints is an operation that needs a file of points, which is the argument of its command.
 type onPoints interface{ setPoints(file string) }
 
 // withSessionFields is an operation with fields that are no flags of its command.
-type withSessionFields interface{ bindSession(cmd call) }
+type withSessionFields interface{ bindSession(cmd console.Call) }
 
 // operations has the calls of a session.
 var operations = map[string]func() operation{
@@ -297,7 +299,7 @@ var operations = map[string]func() operation{
 var given = []string{"run", "model", "energy", "params", "dim", "backend", "no_install", "events", "output", "help", "invariance_test"}
 
 func (s *session) answer(ctx context.Context, r request) (a answer) {
-	caller := callerOf(s.cmd)
+	caller := console.CallerOf(s.cmd)
 	fail := func(err error) answer {
 		one := failures(s.cmd, caller, err)[0]
 		one.Exit = 0
@@ -315,7 +317,7 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 	d := json.NewDecoder(bytes.NewReader(r.line))
 	d.UseNumber()
 	if err := d.Decode(&fields); err != nil || fields == nil || d.More() {
-		return fail(usageErrorf("%.60q is not a JSON object: give a line such as {\"id\": 1, \"call\": \"sample\", \"samples\": 100, \"out\": \"s.npz\"}", r.line))
+		return fail(console.UsageErrorf("%.60q is not a JSON object: give a line such as {\"id\": 1, \"call\": \"sample\", \"samples\": 100, \"out\": \"s.npz\"}", r.line))
 	}
 	if id, has := fields["id"]; has {
 		a.ID, _ = json.Marshal(id)
@@ -323,7 +325,7 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 	name, _ := fields["call"].(string)
 	newOperation, known := operations[name]
 	if !known {
-		return fail(usageErrorf("call: %q, want %s", name, oneOf(slices.Sorted(maps.Keys(operations)))))
+		return fail(console.UsageErrorf("call: %q, want %s", name, console.OneOf(slices.Sorted(maps.Keys(operations)))))
 	}
 	op := newOperation()
 	asked := sessionCall{context.WithValue(ctx, keptKey{}, s.kept), pflag.NewFlagSet(name, pflag.ContinueOnError), s.cmd.ErrOrStderr()}
@@ -334,7 +336,7 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 	if err := s.decode(fields, op, asked.flags); err != nil {
 		return fail(err)
 	}
-	caller = callerOf(asked)
+	caller = console.CallerOf(asked)
 	points, _ := fields["points"].(string)
 	if err := checkOutputs(name, asked.flags, []string{points}); err != nil {
 		return fail(err)
@@ -358,7 +360,7 @@ func (s *session) decode(fields map[string]any, op operation, flags *pflag.FlagS
 	withPoints, needsPoints := op.(onPoints)
 	if n, is := fields["samples"].(json.Number); is {
 		if n, err := n.Int64(); err != nil || n > maxSamplesPerRequest {
-			return usageErrorf("samples: %v, want at most %d in one request", fields["samples"], maxSamplesPerRequest)
+			return console.UsageErrorf("samples: %v, want at most %d in one request", fields["samples"], maxSamplesPerRequest)
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
@@ -369,10 +371,10 @@ func (s *session) decode(fields map[string]any, op operation, flags *pflag.FlagS
 		case key == "gradient":
 			flag = "gradients"
 		case slices.Contains(given, strings.ReplaceAll(key, "-", "_")):
-			return usageErrorf("%s: is fixed when the session begins: leave this field out", key)
+			return console.UsageErrorf("%s: is fixed when the session begins: leave this field out", key)
 		}
 		if flags.Lookup(flag) == nil {
-			return advice.WithFlag("--"+flag, usageErrorf("unknown flag: --%s", flag))
+			return advice.WithFlag("--"+flag, console.UsageErrorf("unknown flag: --%s", flag))
 		}
 		values, several := fields[key].([]any)
 		if !several {
@@ -382,25 +384,25 @@ func (s *session) decode(fields map[string]any, op operation, flags *pflag.FlagS
 			switch v.(type) {
 			case string, json.Number, bool:
 				if err := flags.Set(flag, fmt.Sprint(v)); err != nil {
-					return usageError{err}
+					return console.UsageError{Err: err}
 				}
 			default:
-				return usageErrorf("%s: want text, a number, true or false, or a list of these", key)
+				return console.UsageErrorf("%s: want text, a number, true or false, or a list of these", key)
 			}
 		}
 	}
 	if needsPoints {
 		file, _ := fields["points"].(string)
 		if file == "" {
-			return usageErrorf("points: missing, give the path of a file with points")
+			return console.UsageErrorf("points: missing, give the path of a file with points")
 		}
 		withPoints.setPoints(file)
 	}
 	if out, _ := fields["out"].(string); out == "" {
-		return usageErrorf("out: missing, want the path of an npz file for the arrays")
+		return console.UsageErrorf("out: missing, want the path of an npz file for the arrays")
 	}
 	if flags.Lookup(s.source) == nil {
-		return usageErrorf("call: %s does not work in a session with --%s", flags.Name(), s.source)
+		return console.UsageErrorf("call: %s does not work in a session with --%s", flags.Name(), s.source)
 	}
 	return flags.Set(s.source, s.path)
 }

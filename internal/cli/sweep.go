@@ -15,8 +15,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/runs/sweep"
@@ -47,9 +50,9 @@ type sweepFlags struct {
 	bars bool // each training run shows its own progress
 
 	backend backendFlags
-	cluster clusterFlags
-	limits  submission
-	out     outputFlag
+	cluster clustercmd.Flags
+	limits  clustercmd.Submission
+	out     console.OutputFlag
 }
 
 func newSweepCommand() *cobra.Command {
@@ -77,7 +80,7 @@ run the same command with a longer budget. After eight runs, settings.png in the
   coordinator sweep two-moons.yaml --budget 10m --set optimizer.lr=1e-4..1e-1:log --set tempering.rungs=3..8
   coordinator sweep digits.yaml --set model.hidden=[64,64],[128,128] --by mmd2 --replicas 2
   coordinator sweep two-moons.yaml --set seed=1,2,3,4 --submit --priority -1`,
-		Args: exactlyOneFile,
+		Args: console.ExactlyOneFile,
 	}
 	fl := cmd.Flags()
 	fl.StringArrayVar(&f.sets, "set", nil, "`KEY=VALUES` with commas between, or a range FROM..TO; may be given several times")
@@ -85,7 +88,7 @@ run the same command with a longer budget. After eight runs, settings.png in the
 	fl.Var(experiment.Duration(&f.budget, 0), "budget", "search for good settings for this time, such as 10m; the search learns from every training run")
 	fl.BoolVar(&f.plan.SkipInvalid, "skip-invalid", false, "leave out combinations that are no valid experiment")
 	fl.StringVar(&f.dir, "out", "", "the sweep's folder (default runs/<name>-sweep)")
-	fl.StringVar(&f.by, "by", "", "the `figure` that decides: "+oneOf(figureKeys())+" (default: the first of nll, mmd2 and loss that all have)")
+	fl.StringVar(&f.by, "by", "", "the `figure` that decides: "+console.OneOf(figureKeys())+" (default: the first of nll, mmd2 and loss that all have)")
 	fl.IntVar(&f.parallel, "parallel", 0, "runs at the same time (default: one; with --submit all)")
 	fl.IntVar(&f.replicas, "replicas", 0, "workers of each training run; one that sets no shards gets up to as many (default: one; with --submit one for each shard)")
 	fl.BoolVar(&f.stopEarly, "stop-early", false, "end runs that are worse than half of the others were after as many steps, from a quarter of them on")
@@ -95,10 +98,10 @@ run the same command with a longer budget. After eight runs, settings.png in the
 	f.figure.what = "which setting matters"
 	f.figure.add(cmd)
 	f.backend.add(cmd)
-	f.cluster.add(cmd)
-	f.limits.addLimits(cmd, "on the replicas")
-	f.out.add(cmd)
-	addEvents(cmd)
+	f.cluster.Add(cmd)
+	f.limits.AddLimits(cmd, "on the replicas")
+	f.out.Add(cmd)
+	console.AddEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) }
 	return cmd
 }
@@ -113,21 +116,21 @@ func figureKeys() (keys []string) {
 // check refuses combinations of flags that are not possible.
 func (f *sweepFlags) check(cmd *cobra.Command) error {
 	for name, n := range map[string]int{"samples": f.plan.Samples, "parallel": f.parallel, "replicas": f.replicas} {
-		if changed(cmd, name) && n < 1 {
-			return flagErrorf("--"+name, "%d, want at least 1", n)
+		if console.Changed(cmd, name) && n < 1 {
+			return console.FlagErrorf("--"+name, "%d, want at least 1", n)
 		}
 	}
 	if _, known := runs.KeyFigureNamed(f.by); f.by != "" && !known {
-		return flagErrorf("--by", "%q, want %s", f.by, oneOf(figureKeys()))
+		return console.FlagErrorf("--by", "%q, want %s", f.by, console.OneOf(figureKeys()))
 	}
 	switch {
-	case !changed(cmd, "budget"):
+	case !console.Changed(cmd, "budget"):
 	case f.budget <= 0:
-		return flagErrorf("--budget", "%v, want a length of time such as 10m", f.budget)
+		return console.FlagErrorf("--budget", "%v, want a length of time such as 10m", f.budget)
 	case f.plan.Samples > 0:
-		return flagErrorf("--budget", "chooses the settings itself, and ends by the clock: leave out --samples")
+		return console.FlagErrorf("--budget", "chooses the settings itself, and ends by the clock: leave out --samples")
 	case f.submit:
-		return flagErrorf("--budget", "is the time of runs here, and how long one waits in a cluster is not known: leave out --submit")
+		return console.FlagErrorf("--budget", "is the time of runs here, and how long one waits in a cluster is not known: leave out --submit")
 	}
 	f.plan.Search = f.budget > 0
 	f.plan.DataDir = f.limits.Dir
@@ -136,8 +139,8 @@ func (f *sweepFlags) check(cmd *cobra.Command) error {
 	}
 	if !f.submit {
 		for _, name := range []string{"server", "context", "token-file", "ca", "insecure", "patience", "dir", "owner", "min-replicas", "priority", "time-limit", "keep", "label"} {
-			if changed(cmd, name) {
-				return flagErrorf("--"+name, "is for the coordinators of a cluster, use --submit with it")
+			if console.Changed(cmd, name) {
+				return console.FlagErrorf("--"+name, "is for the coordinators of a cluster, use --submit with it")
 			}
 		}
 	}
@@ -149,30 +152,30 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 		return err
 	}
 	plan, err := sweep.New(file, f.sets, f.plan)
-	if err != nil && autoconfig.IsData(file) && !hasExperiments(file) {
-		return usageErrorf("%s: data, want an experiment: `%s` writes one", file, runlog.CommandLine("coordinator", "init", file))
+	if err != nil && autoconfig.IsData(file) && !console.HasExperiments(file) {
+		return console.UsageErrorf("%s: data, want an experiment: `%s` writes one", file, runlog.CommandLine("coordinator", "init", file))
 	}
 	if err != nil {
-		return usageError{err}
+		return console.UsageError{Err: err}
 	}
 	if f.dir == "" {
 		f.dir = "runs/" + plan.Name() + "-sweep"
 	}
 	if err := plan.Open(f.dir); err != nil {
-		return usageError{err}
+		return console.UsageError{Err: err}
 	}
 	for _, t := range plan.Trials {
 		if b := &t.Config.Backend; f.backend.kind != "" {
 			b.Kind = f.backend.kind
 			if err := b.Validate(); err != nil {
-				return flagErrorf("--backend", "%w", err)
+				return console.FlagErrorf("--backend", "%w", err)
 			}
 		}
 	}
 	o := sweep.Options{Parallel: max(1, f.parallel), By: f.by, StopEarly: f.stopEarly}
 	stderr := cmd.ErrOrStderr()
 	if f.submit {
-		client, err := f.cluster.open()
+		client, err := f.cluster.Open()
 		if err != nil {
 			return err
 		}
@@ -192,13 +195,13 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 		return err
 	}
 	if f.dryRun {
-		return f.out.print(cmd.OutOrStdout(), plan.Trials, func() *sheet { return plannedSheet(plan) })
+		return f.out.Print(cmd.OutOrStdout(), plan.Trials, func() *console.Sheet { return plannedSheet(plan) })
 	}
 	if !f.quiet {
 		f.tell(stderr, plan, &o)
 	}
-	l := listenerOf(cmd)
-	l.run = f.dir
+	l := console.ListenerOf(cmd)
+	l.Run = f.dir
 	train := plan.Run
 	if f.budget > 0 {
 		train = func(ctx context.Context, o sweep.Options) (*sweep.Result, error) {
@@ -213,8 +216,8 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 	if err != nil {
 		return err
 	}
-	l.feed.Tell("sweep", sweepObject(plan, result))
-	if err := f.out.print(cmd.OutOrStdout(), sweepObject(plan, result), func() *sheet { return sweepSheet(plan, result, matters) }); err != nil {
+	l.Feed.Tell("sweep", sweepObject(plan, result))
+	if err := f.out.Print(cmd.OutOrStdout(), sweepObject(plan, result), func() *console.Sheet { return sweepSheet(plan, result, matters) }); err != nil {
 		return err
 	}
 	if _, found := result.Best(); !found {
@@ -275,7 +278,7 @@ func anyHas(of []sweep.Ranked, f runs.KeyFigure) bool {
 // localOptions are those of each training in this process. A training shows its own progress if only one runs at a time.
 func (f *sweepFlags) localOptions(cmd *cobra.Command, file string, parallel int) runs.Options {
 	stderr := cmd.ErrOrStderr()
-	opts := runs.Options{Version: version(), Backend: f.backend.options(stderr), Replicas: max(1, f.replicas), Spawn: runs.SpawnGoroutine, Events: listenerOf(cmd).feed}
+	opts := runs.Options{Version: replica.Version(), Backend: f.backend.options(stderr), Replicas: max(1, f.replicas), Spawn: runs.SpawnGoroutine, Events: console.ListenerOf(cmd).Feed}
 	opts.Command = []string{"coordinator", "sweep", file}
 	for _, s := range f.sets {
 		opts.Command = append(opts.Command, "--set", s)
@@ -293,7 +296,7 @@ func (f *sweepFlags) announce(cmd *cobra.Command, plan *sweep.Plan) error {
 	stderr := cmd.ErrOrStderr()
 	for _, note := range plan.Notes {
 		isOfExperiment := slices.ContainsFunc(plan.Trials, func(t *sweep.Trial) bool { return t.Config != nil && slices.Contains(t.Config.Notes(), note) })
-		if err := printNotes(cmd, []runlog.Note{{Code: "sweep", Text: note, Warning: isOfExperiment}}); err != nil {
+		if err := console.PrintNotes(cmd, []runlog.Note{{Code: "sweep", Text: note, Warning: isOfExperiment}}); err != nil {
 			return err
 		}
 	}
@@ -301,7 +304,7 @@ func (f *sweepFlags) announce(cmd *cobra.Command, plan *sweep.Plan) error {
 	if f.budget > 0 {
 		return f.announceSearch(cmd, plan, left)
 	}
-	text := fmt.Sprintf("%d %s of %s in %s", len(plan.Trials), plural(len(plan.Trials), "run"), plan.Name(), f.dir)
+	text := fmt.Sprintf("%d %s of %s in %s", len(plan.Trials), console.Plural(len(plan.Trials), "run"), plan.Name(), f.dir)
 	if done := len(plan.Trials) - len(left); done > 0 {
 		text += fmt.Sprintf("; %d finished before, %d to go", done, len(left))
 	}
@@ -313,25 +316,25 @@ func (f *sweepFlags) announce(cmd *cobra.Command, plan *sweep.Plan) error {
 		text += "; " + training.Roughly(takes)
 		f.told.say(takes)
 	}
-	return printf(stderr, "%s\n", text)
+	return console.Printf(stderr, "%s\n", text)
 }
 
 // announceSearch prints how many trainings fit into a budget.
 func (f *sweepFlags) announceSearch(cmd *cobra.Command, plan *sweep.Plan, left []*sweep.Trial) error {
 	text := fmt.Sprintf("a search over %s for %v in %s", strings.Join(plan.Keys, ", "), f.budget, f.dir)
 	if done := len(plan.Trials) - len(left); done > 0 {
-		text += fmt.Sprintf("; %d %s finished before", done, plural(done, "run"))
+		text += fmt.Sprintf("; %d %s finished before", done, console.Plural(done, "run"))
 	} else if len(left) > 0 {
 		takes, err := f.estimate(cmd.Context(), plan, left[:1])
 		if err != nil {
 			return err
 		}
 		if takes > f.budget {
-			return flagErrorf("--budget", "%v, and one training run takes %s: want a longer one, or fewer train.steps", f.budget, training.Roughly(takes))
+			return console.FlagErrorf("--budget", "%v, and one training run takes %s: want a longer one, or fewer train.steps", f.budget, training.Roughly(takes))
 		}
 		text += "; a training run takes " + training.Roughly(takes)
 	}
-	return printf(cmd.ErrOrStderr(), "%s\n", text)
+	return console.Printf(cmd.ErrOrStderr(), "%s\n", text)
 }
 
 // estimate returns the time for the remaining trainings, from the finished ones or else from the first steps of one.
@@ -373,7 +376,7 @@ func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
 	o.End = func(t *sweep.Trial, outcome *runs.Outcome) {
 		text := t.State
 		if t.Why != "" {
-			text += ": " + short(t.Why, 300)
+			text += ": " + console.Shorten(t.Why, 300)
 		}
 		if t.State == sweep.Finished && outcome != nil {
 			var figures []string
@@ -434,11 +437,11 @@ func (t *told) wrong(takes time.Duration) bool {
 	return true
 }
 
-func plannedSheet(plan *sweep.Plan) *sheet {
-	s := &sheet{header: append([]string{"run"}, plan.Keys...)}
-	s.header = append(s.header, "state")
+func plannedSheet(plan *sweep.Plan) *console.Sheet {
+	s := &console.Sheet{Header: append([]string{"run"}, plan.Keys...)}
+	s.Header = append(s.Header, "state")
 	for _, t := range plan.Trials {
-		s.row(append(varied(plan, t), t.State)...)
+		s.Row(append(varied(plan, t), t.State)...)
 	}
 	return s
 }
@@ -447,39 +450,39 @@ func plannedSheet(plan *sweep.Plan) *sheet {
 func varied(plan *sweep.Plan, t *sweep.Trial) []any {
 	row := []any{fmt.Sprintf("%02d", t.Number)}
 	for _, key := range plan.Keys {
-		row = append(row, short(dash(t.Value(key)), 40))
+		row = append(row, console.Shorten(console.OrDash(t.Value(key)), 40))
 	}
 	return row
 }
 
 // sweepSheet shows the trials, the best first, with the deciding figure in the first column.
-func sweepSheet(plan *sweep.Plan, r *sweep.Result, matters string) *sheet {
+func sweepSheet(plan *sweep.Plan, r *sweep.Result, matters string) *console.Sheet {
 	figures := []runs.KeyFigure{r.By}
 	for _, f := range runs.KeyFigures() {
 		if f.Key != r.By.Key && anyHas(r.Ranked, f) {
 			figures = append(figures, f)
 		}
 	}
-	s := &sheet{header: append([]string{"run"}, plan.Keys...)}
+	s := &console.Sheet{Header: append([]string{"run"}, plan.Keys...)}
 	for _, f := range figures {
-		s.header = append(s.header, f.Title)
+		s.Header = append(s.Header, f.Title)
 	}
-	s.header = append(s.header, "state")
+	s.Header = append(s.Header, "state")
 	for _, t := range r.Ranked {
 		row := varied(plan, t.Trial)
 		for _, f := range figures {
 			row = append(row, f.Text(t.Outcome))
 		}
-		s.row(append(row, t.State)...)
+		s.Row(append(row, t.State)...)
 		if t.Why != "" {
-			s.notes = append(s.notes, fmt.Sprintf("%02d %s: %s", t.Number, t.State, t.Why))
+			s.Notes = append(s.Notes, fmt.Sprintf("%02d %s: %s", t.Number, t.State, t.Why))
 		}
 	}
 	if matters != "" {
-		s.notes = append(s.notes, matters)
+		s.Notes = append(s.Notes, matters)
 	}
 	if best, found := r.Best(); found {
-		s.notes = append(s.notes, fmt.Sprintf("best by %s: %s, in %s", r.By.Title, plan.Varied(best.Trial), plan.Folder(best.Trial)),
+		s.Notes = append(s.Notes, fmt.Sprintf("best by %s: %s, in %s", r.By.Title, plan.Varied(best.Trial), plan.Folder(best.Trial)),
 			"its settings are an experiment: "+runlog.CommandLine("coordinator", "train", r.BestFile))
 	}
 	return s

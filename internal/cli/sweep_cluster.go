@@ -9,9 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/runs/sweep"
@@ -44,19 +46,19 @@ func (s *clusterSweep) check(plan *sweep.Plan) error {
 }
 
 // submission returns that of a trial for machines with so many GPUs, and the note about its layout.
-func (s *clusterSweep) submission(t *sweep.Trial, cards int) (submission, runlog.Note, error) {
+func (s *clusterSweep) submission(t *sweep.Trial, cards int) (clustercmd.Submission, runlog.Note, error) {
 	sub := s.flags.limits
 	sub.Name, sub.Replicas = t.Config.Name, uint32(s.flags.replicas)
-	cfg, note := sub.chooseLayout(s.cmd.Context(), t.Config, cards)
-	if err := sub.take(s.cmd, cfg); err != nil {
+	cfg, note := sub.ChooseLayout(s.cmd.Context(), t.Config, cards)
+	if err := sub.Take(s.cmd, cfg); err != nil {
 		return sub, note, err
 	}
-	return sub, note, sub.checkData(s.cmd)
+	return sub, note, sub.CheckData(s.cmd)
 }
 
 // known returns the experiment of a trial if an earlier sweep has submitted it, else nil. An experiment with the same name and another
 // content is an error.
-func (s *clusterSweep) known(ctx context.Context, t *sweep.Trial, sub submission) (*api.Experiment, error) {
+func (s *clusterSweep) known(ctx context.Context, t *sweep.Trial, sub clustercmd.Submission) (*api.Experiment, error) {
 	exp, err := s.client.Experiment(ctx, sub.Name)
 	if refused, is := errors.AsType[*api.Error](err); is && refused.Code == api.NotFound {
 		return nil, nil
@@ -64,18 +66,18 @@ func (s *clusterSweep) known(ctx context.Context, t *sweep.Trial, sub submission
 	if err != nil {
 		return nil, err
 	}
-	theirs, err := clusterSource(s.client, sub.Name).Parse(exp)
+	theirs, err := clustercmd.OpenCuts(s.client, sub.Name).Parse(exp)
 	if err != nil {
 		return nil, err
 	}
 	ours, _ := model.WithShards(t.Config, model.LayoutOf(theirs).NumShards()) // it keeps the shards that it was submitted with
 	ours.KeepDefaults(theirs)
-	if sub.counted && sub.data == nil { // Earlier versions left the counting under --dir to the replicas.
+	if sub.Counted && sub.Data == nil { // Earlier versions left the counting under --dir to the replicas.
 		if err := (&remote.DataUpload{Config: theirs}).Count(); err != nil {
 			return nil, err
 		}
 	}
-	if sub.counted {
+	if sub.Counted {
 		if err := (&remote.DataUpload{Config: ours}).Count(); err != nil {
 			return nil, err
 		}
@@ -109,7 +111,7 @@ func (s *clusterSweep) train(ctx context.Context, job sweep.Job) error {
 			return err
 		}
 	}
-	source := clusterSource(s.client, job.Trial.Config.Name)
+	source := clustercmd.OpenCuts(s.client, job.Trial.Config.Name)
 	if cut, err := source.Describe(ctx, last); err == nil && concludeExport(s.cmd, source, cut, job.Dir, s.flags.backend, false) == nil {
 		if _, err := query.StoredEvaluation(job.Dir); err == nil { // the replicas have made it
 			return nil
@@ -156,10 +158,10 @@ func (s *clusterSweep) fetch(ctx context.Context, job sweep.Job) error {
 			return err
 		}
 	}
-	if _, err := waitPhase(ctx, s.client, sub.Name, api.Completed, 0); err != nil {
+	if _, err := clustercmd.WaitPhase(ctx, s.client, sub.Name, api.Completed, 0); err != nil {
 		return err
 	}
-	if _, err := remote.ExportRun(ctx, s.client, sub.Name, last, job.Dir, version(), terminal.Guard(os.Stderr)); err != nil {
+	if _, err := remote.ExportRun(ctx, s.client, sub.Name, last, job.Dir, replica.Version(), terminal.Guard(os.Stderr)); err != nil {
 		return errors.Join(err, os.RemoveAll(job.Dir))
 	}
 	return nil
@@ -167,7 +169,7 @@ func (s *clusterSweep) fetch(ctx context.Context, job sweep.Job) error {
 
 // resume continues a training of an earlier sweep if it was cancelled, as by an early stop or its time limit. It gets the time limit of this
 // sweep.
-func (s *clusterSweep) resume(ctx context.Context, exp api.Experiment, sub submission) (err error) {
+func (s *clusterSweep) resume(ctx context.Context, exp api.Experiment, sub clustercmd.Submission) (err error) {
 	if exp.Desired == api.Cancel { // The earlier sweep has not waited for its last checkpoint.
 		if exp, err = s.client.Wait(ctx, exp.Name, func(e api.Experiment) bool { return api.Final(e.Phase) }); err != nil {
 			return err
@@ -181,15 +183,15 @@ func (s *clusterSweep) resume(ctx context.Context, exp api.Experiment, sub submi
 }
 
 // submit gives a training to the coordinators, with the sweep as a label.
-func (s *clusterSweep) submit(ctx context.Context, sub submission) error {
+func (s *clusterSweep) submit(ctx context.Context, sub clustercmd.Submission) error {
 	labelled, labels := sub, sub.Labels.Map()
 	if labels[api.SweepLabel] == "" {
 		labels[api.SweepLabel] = s.name
 		labelled.Labels = api.MakeLabels(labels)
 	}
-	_, err := labelled.submit(ctx, s.client)
+	_, err := labelled.Send(ctx, s.client)
 	if refused, is := errors.AsType[*api.Error](err); is && (refused.Code == api.Conflict || refused.Code == api.Invalid) {
-		_, err = sub.submit(ctx, s.client) // coordinators of earlier versions know no labels; another fault is the same without one
+		_, err = sub.Send(ctx, s.client) // coordinators of earlier versions know no labels; another fault is the same without one
 	}
 	return err
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -84,11 +85,11 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 	if err := t.energy.oneOf(t.run); err != nil {
 		return nil, err
 	}
-	if err := checkFolderName("--out", t.out); err != nil {
+	if err := console.CheckFolderName("--out", t.out); err != nil {
 		return nil, err
 	}
 	if t.adaptScans < 0 {
-		return nil, flagErrorf("--adapt-scans", "%d, want 0 or more", t.adaptScans)
+		return nil, console.FlagErrorf("--adapt-scans", "%d, want 0 or more", t.adaptScans)
 	}
 	if err := t.stop.check(cmd); err != nil {
 		return nil, err
@@ -105,13 +106,13 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 		return nil, err
 	}
 	if ladder.Rungs < 2 {
-		return nil, flagErrorf("--rungs", "%d, want at least 2", ladder.Rungs)
+		return nil, console.FlagErrorf("--rungs", "%d, want at least 2", ladder.Rungs)
 	}
 	energy := e.energy
 	o := sampling.SampleOptions{Samples: 1, Gap: 1, Sampler: sampler, Tempering: ladder}
 	if e.file != nil {
 		if o, err = t.request(cmd).Plan(energy); err != nil {
-			return nil, usageError{err}
+			return nil, console.UsageError{Err: err}
 		}
 		o.Tempering, sampler = ladder, o.Sampler
 	}
@@ -120,10 +121,10 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 		return nil, err
 	}
 	if err := o.Validate(); err != nil {
-		return nil, usageError{err}
+		return nil, console.UsageError{Err: err}
 	}
 	if err := sampling.CheckNormalisable(energy, sampler); err != nil {
-		return nil, flagErrorf("--energy", "%w", err)
+		return nil, console.FlagErrorf("--energy", "%w", err)
 	}
 	b, err := t.backend.open(cmd)
 	if err != nil {
@@ -146,7 +147,7 @@ func (t *temperingFlags) open(cmd *cobra.Command) (*temperedTarget, error) {
 }
 
 // request returns that of `coordinator sample` for an energy from a file.
-func (t *temperingFlags) request(cmd call) sampling.Request {
+func (t *temperingFlags) request(cmd console.Call) sampling.Request {
 	length := sampling.Length{Samples: posterior.MinESS, AnySamples: true, Stop: t.stop.until}
 	if cmd.Flags().Changed("scans") {
 		length.Scans = t.stop.scans
@@ -162,7 +163,7 @@ func (t *temperingFlags) request(cmd call) sampling.Request {
 func (t *temperingFlags) openRun(cmd *cobra.Command) (*temperedTarget, error) {
 	for _, name := range append(append([]string{}, ladderFlagNames...), energyFlagNames...) {
 		if name != "path" && cmd.Flags().Changed(name) {
-			return nil, flagErrorf("--"+name, "works only with --energy; a run has its own ladder and sampler, see its experiment.yaml")
+			return nil, console.FlagErrorf("--"+name, "works only with --energy; a run has its own ladder and sampler, see its experiment.yaml")
 		}
 	}
 	b := t.backend
@@ -209,7 +210,7 @@ func (t *temperingFlags) write(w io.Writer, got *sampling.Tempering) error {
 	if err := got.Write(t.out); err != nil {
 		return err
 	}
-	return printf(w, "%s; `%s` draws it\n", filepath.Join(t.out, sampling.TemperingFile), runlog.CommandLine("coordinator", "plot", "ladder", "--run", t.out))
+	return console.Printf(w, "%s; `%s` draws it\n", filepath.Join(t.out, sampling.TemperingFile), runlog.CommandLine("coordinator", "plot", "ladder", "--run", t.out))
 }
 
 func newDiagnoseCommand() *cobra.Command {
@@ -234,10 +235,10 @@ so far are shown and written, and the exit code is 130.`,
   coordinator tempering diagnose --energy double_well_tilted --dim 1 --set a=10 --set c=0.5 --reference-std 2
   coordinator tempering diagnose --model posterior.onnx --sampler hmc
   coordinator tempering diagnose --energy double_well --set h=8 --tempering schedule=seo --restarts 200 -o json`,
-		Args: noArgs,
+		Args: console.NoArgs,
 	}
 	t.add(cmd)
-	addOutputFlag(cmd, &output, "table", "table", "json")
+	console.AddOutputFlag(cmd, &output, "table", "table", "json")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) (err error) {
 		l, err := t.open(cmd)
 		if err != nil {
@@ -254,11 +255,11 @@ so far are shown and written, and the exit code is 130.`,
 			return err
 		}
 		if output == "json" {
-			if err := writeDiagnosis(stdout, callerOf(cmd), got); err != nil {
+			if err := writeDiagnosis(stdout, console.CallerOf(cmd), got); err != nil {
 				return err
 			}
 			stdout = stderr
-		} else if err := t.report(stdout, callerOf(cmd), l, got); err != nil {
+		} else if err := t.report(stdout, console.CallerOf(cmd), l, got); err != nil {
 			return err
 		}
 		return errors.Join(t.write(stdout, got), interrupted(got))
@@ -295,12 +296,12 @@ func writeDiagnosis(w io.Writer, c advice.Caller, got *sampling.Tempering) error
 	if err != nil {
 		return fmt.Errorf("diagnosis: %w", err)
 	}
-	return printf(w, "%s\n", text)
+	return console.Printf(w, "%s\n", text)
 }
 
 // report prints the last round: a table by rung, log Z and the verdict.
 func (t *temperingFlags) report(w io.Writer, c advice.Caller, l *temperedTarget, got *sampling.Tempering) error {
-	if err := printf(w, "%s\n", t.stop.ended(got, false)); err != nil {
+	if err := console.Printf(w, "%s\n", t.stop.ended(got, false)); err != nil {
 		return err
 	}
 	rungTable(w, got.Final())
@@ -310,9 +311,9 @@ func (t *temperingFlags) report(w io.Writer, c advice.Caller, l *temperedTarget,
 	}
 	lines = append(lines, verdictLines(c, got.Final())...)
 	for _, problem := range got.Final().Judge().Details {
-		lines = append(lines, wrapped("also: ", problem))
+		lines = append(lines, console.Wrap("also: ", problem))
 	}
-	return printf(w, "%s\n", strings.Join(append(lines, ladderLines(t.run, l.rungs, got.Final())...), "\n"))
+	return console.Printf(w, "%s\n", strings.Join(append(lines, ladderLines(t.run, l.rungs, got.Final())...), "\n"))
 }
 
 func newTuneCommand() *cobra.Command {
@@ -326,7 +327,7 @@ the experiment, with how much they improve.
 ` + aboutRounds,
 		Example: `  coordinator tempering tune --run runs/two-moons
   coordinator tempering tune --energy double_well_tilted --dim 1 --set a=10 --set c=0.5 --reference-std 2`,
-		Args: noArgs,
+		Args: console.NoArgs,
 	}
 	t.add(cmd)
 	cmd.RunE = func(cmd *cobra.Command, _ []string) (err error) {
@@ -337,9 +338,9 @@ the experiment, with how much they improve.
 		defer func() { err = errors.Join(err, l.close()) }()
 		w := cmd.OutOrStdout()
 		if t.run != "" && cmd.Flags().Changed("path") {
-			return flagErrorf("--path", "the rungs along past models are chosen at every measurement; leave it out to tune the run's own ladder")
+			return console.FlagErrorf("--path", "the rungs along past models are chosen at every measurement; leave it out to tune the run's own ladder")
 		}
-		if err := printf(w, "as it is:\n"); err != nil {
+		if err := console.Printf(w, "as it is:\n"); err != nil {
 			return err
 		}
 		rounds := &roundTable{w: w}
@@ -349,7 +350,7 @@ the experiment, with how much they improve.
 		if err = errors.Join(err, rounds.err, interrupted(before)); err != nil {
 			return err
 		}
-		if err := printf(w, "tuned:\n"); err != nil {
+		if err := console.Printf(w, "tuned:\n"); err != nil {
 			return err
 		}
 		rounds.started = false
@@ -359,10 +360,10 @@ the experiment, with how much they improve.
 		if err = errors.Join(err, rounds.err); err != nil {
 			return err
 		}
-		if err := t.report(w, callerOf(cmd), l, after); err != nil {
+		if err := t.report(w, console.CallerOf(cmd), l, after); err != nil {
 			return err
 		}
-		if err := printf(w, "%s\n\n%s", costOfStaying(before.Final(), after.Final()), tunedSections(after.Final(), l)); err != nil {
+		if err := console.Printf(w, "%s\n\n%s", costOfStaying(before.Final(), after.Final()), tunedSections(after.Final(), l)); err != nil {
 			return err
 		}
 		return errors.Join(t.write(w, after), interrupted(after))

@@ -9,8 +9,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
@@ -26,7 +28,7 @@ func newTrainCommand() *cobra.Command {
 	var tokenFile, ui string
 	var fromCut int
 	var certificate certs.Files
-	var from loading
+	var from console.Loading
 	cmd := &cobra.Command{
 		Use:   "train EXPERIMENT|DATA",
 		Short: "Train an experiment, or a model of a file or a folder of data",
@@ -47,9 +49,9 @@ overwrites a file, and takes another name if it must.`,
   coordinator train replicas.yaml --replicas 3 --spawn process
   coordinator train replicas.yaml --replicas 2 --spawn none --token-file token   # and replica --coordinator nats://127.0.0.1:4222 …
   coordinator train two-moons.yaml --params runs/short/params.safetensors --out runs/longer`,
-		Args: exactlyOneFile,
+		Args: console.ExactlyOneFile,
 	}
-	sets := addSetFlag(cmd)
+	sets := console.AddSetFlag(cmd)
 	cmd.Flags().StringVar(&opts.Out, "out", "", "the run's folder (default runs/<name>)")
 	cmd.Flags().BoolVar(&opts.Resume, "resume", false, "continue from the last checkpoint in the run's folder; if it has no run yet, start one")
 	cmd.Flags().BoolVar(&opts.KeepData, "keep-data", false, "copy the data into the run's folder, so that it is complete; unused columns get placeholders")
@@ -57,7 +59,7 @@ overwrites a file, and takes another name if it must.`,
 	detail.add(cmd)
 	cmd.Flags().IntVar(&opts.CheckSerial, "check-serial", 0, "first make this many adaptation rounds of tempering.adapt_every steps twice, with a checkpoint and a restore in between, and compare all bits")
 	cmd.Flags().IntVar(&opts.Replicas, "replicas", 1, "number of workers; a new run that sets no shards gets up to as many, and for given shards the results do not depend on it")
-	cmd.Flags().StringVar(&opts.Spawn, "spawn", runs.SpawnAuto, "what a worker is: "+oneOf(runs.Spawns())+"; auto is goroutine, with a GPU for each if there are several")
+	cmd.Flags().StringVar(&opts.Spawn, "spawn", runs.SpawnAuto, "what a worker is: "+console.OneOf(runs.Spawns())+"; auto is goroutine, with a GPU for each if there are several")
 	cmd.Flags().StringVar(&opts.Trace, "trace", "", "`file` for a timeline of what each worker computes, sends and waits for, which ui.perfetto.dev opens")
 	cmd.Flags().StringVar(&opts.Listen, "listen", "127.0.0.1:4222", "address for replicas that you start yourself, with --spawn none")
 	cmd.Flags().StringVar(&tokenFile, "token-file", "", "file with the token with which replicas authenticate, with --spawn none (default: the variable "+api.TokenVariable+")")
@@ -65,20 +67,20 @@ overwrites a file, and takes another name if it must.`,
 	cmd.Flags().StringVar(&certificate.Key, "tls-key", "", "`file` with its key")
 	cmd.Flags().StringVar(&ui, "ui", "", "show the run on a page in the browser as it goes; --ui=127.0.0.1:8080 names the `address`")
 	cmd.Flags().Lookup("ui").NoOptDefVal = anyPort
-	from.addChooseKeys(cmd)
+	from.AddChooseKeys(cmd)
 	cmd.Flags().Bool(callbackFlag, false, "for the Python package: wait for a line on standard input after each record of the metrics")
 	cmd.Flags().Lookup(callbackFlag).Hidden = true
 	b.add(cmd)
 	b.addParams(cmd, "the first weights")
-	addEvents(cmd)
+	console.AddEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		ctx, stop := launch.Warned(cmd.Context())
 		defer stop()
 		if hasCallback(cmd) {
 			ctx, opts.Stop = awaitAnswers(ctx, cmd.InOrStdin())
 		}
-		from.trains, from.out, from.resume = true, opts.Out, opts.Resume
-		cfg, choice, err := from.load(cmd, args[0], *sets)
+		from.Trains, from.Out, from.Resume = true, opts.Out, opts.Resume
+		cfg, choice, err := from.Load(cmd, args[0], *sets)
 		if err != nil {
 			return err
 		}
@@ -86,26 +88,26 @@ overwrites a file, and takes another name if it must.`,
 			return err
 		}
 		if opts.Params = b.params; opts.Params != "" && opts.Resume {
-			return flagErrorf("--params", "a resumed run has its own weights, leave out --resume")
+			return console.FlagErrorf("--params", "a resumed run has its own weights, leave out --resume")
 		}
 		if cmd.Flags().Changed("from-cut") {
 			if !opts.Resume {
-				return flagErrorf("--from-cut", "says where a run continues, add --resume")
+				return console.FlagErrorf("--from-cut", "says where a run continues, add --resume")
 			}
 			opts.FromCut = &fromCut
 		}
-		if err := positive(map[string]int{"replicas": opts.Replicas}); err != nil {
+		if err := console.CheckPositive(map[string]int{"replicas": opts.Replicas}); err != nil {
 			return err
 		}
 		switch {
 		case !slices.Contains(runs.Spawns(), opts.Spawn):
-			return flagErrorf("--spawn", "%q, want %s", opts.Spawn, oneOf(runs.Spawns()))
+			return console.FlagErrorf("--spawn", "%q, want %s", opts.Spawn, console.OneOf(runs.Spawns()))
 		case opts.Trace != "" && opts.Spawn == runs.SpawnNone:
-			return flagErrorf("--trace", "is for workers that this command starts, use `replica --trace` with --spawn none")
+			return console.FlagErrorf("--trace", "is for workers that this command starts, use `replica --trace` with --spawn none")
 		case opts.CheckSerial < 0:
-			return flagErrorf("--check-serial", "%d, want 0 or more rounds", opts.CheckSerial)
+			return console.FlagErrorf("--check-serial", "%d, want 0 or more rounds", opts.CheckSerial)
 		case opts.CheckSerial > 0 && opts.Resume:
-			return flagErrorf("--check-serial", "checks the first steps of a new run, leave out --resume")
+			return console.FlagErrorf("--check-serial", "checks the first steps of a new run, leave out --resume")
 		}
 		if opts.Spawn == runs.SpawnNone || opts.Spawn != runs.SpawnGoroutine && opts.Replicas > 1 || largeHostArrays(cfg) {
 			// It may only coordinate, or its steps need no buffers of a backend.
@@ -115,19 +117,19 @@ overwrites a file, and takes another name if it must.`,
 		}
 		if opts.Spawn == runs.SpawnNone {
 			if opts.Token, err = api.ExperimentToken(tokenFile); err != nil {
-				return usageError{err}
+				return console.UsageError{Err: err}
 			}
 		} else if opts.Listen = ""; cmd.Flags().Changed("listen") || tokenFile != "" {
-			return flagErrorf("--listen, --token-file", "are for replicas that others start, add --spawn none")
+			return console.FlagErrorf("--listen, --token-file", "are for replicas that others start, add --spawn none")
 		}
 		if certificate != (certs.Files{}) {
 			if opts.TLS, err = trainingTLS(certificate, opts.Spawn); err != nil {
-				return flagErrorf("--tls-cert, --tls-key", "%w", err)
+				return console.FlagErrorf("--tls-cert, --tls-key", "%w", err)
 			}
 		}
 		stderr := cmd.ErrOrStderr()
 		opts.Command = append([]string{"coordinator", "train"}, commandArgs(cmd, args)...)
-		opts.Version = version()
+		opts.Version = replica.Version()
 		opts.Backend = b.options(stderr)
 		opts.Progress = stderr
 		if opts.Show, err = detail.show(stderr); err != nil {
@@ -136,21 +138,21 @@ overwrites a file, and takes another name if it must.`,
 		if opts.Out == "" {
 			opts.Out = "runs/" + cfg.Name
 		}
-		l := listenerOf(cmd)
+		l := console.ListenerOf(cmd)
 		if _, err := runs.LoadExperiment(opts.Out); opts.Resume && opts.FromCut == nil && errors.Is(err, runs.ErrNoRun) {
 			opts.Resume = false // so that one command line serves every attempt of a batch job
-			if err := printf(stderr, "--resume: %s has no run yet, so one is started\n", opts.Out); err != nil {
+			if err := console.Printf(stderr, "--resume: %s has no run yet, so one is started\n", opts.Out); err != nil {
 				return err
 			}
 		}
-		opts.Events, l.run = l.feed, opts.Out
+		opts.Events, l.Run = l.Feed, opts.Out
 		if ui != "" {
 			var p *page
 			if p, opts.Page, err = openTrainingPage(ui, opts.Out); err != nil {
 				return err
 			}
 			defer func() { err = errors.Join(err, p.Close()) }()
-			if err := printf(stderr, "watch it at %s\n", p.Link()); err != nil {
+			if err := console.Printf(stderr, "watch it at %s\n", p.Link()); err != nil {
 				return err
 			}
 		}
@@ -196,22 +198,14 @@ func commandArgs(cmd *cobra.Command, args []string) []string {
 	return out
 }
 
-// shortenDoubt returns a doubt about a likelihood, without repeating the verdict that is printed below it.
-func shortenDoubt(doubt, verdict string) string {
-	if verdict != "" && strings.HasSuffix(doubt, verdict) {
-		return "see the verdict"
-	}
-	return doubt
-}
-
-func printSummary(cmd call, s *runs.Summary) error {
-	w, c := cmd.OutOrStdout(), callerOf(cmd)
+func printSummary(cmd console.Call, s *runs.Summary) error {
+	w, c := cmd.OutOrStdout(), console.CallerOf(cmd)
 	c.Run = runlog.CommandLine(s.Dir)
 	ev := evaluate.Restate(s.Evaluation, c)
 	var parts []string
 	switch {
 	case ev.NLL != nil && ev.NLLDoubt != "":
-		parts = append(parts, "no reliable test NLL ("+shortenDoubt(ev.NLLDoubt, ev.Verdict)+")")
+		parts = append(parts, "no reliable test NLL ("+console.ShortenDoubt(ev.NLLDoubt, ev.Verdict)+")")
 	case ev.NLL != nil:
 		text := fmt.Sprintf("test NLL %.3f nats", *ev.NLL+ev.NLLOffset)
 		if ev.NLLBox != nil {
@@ -244,12 +238,12 @@ func printSummary(cmd call, s *runs.Summary) error {
 		parts = append(parts, fmt.Sprintf("%d of %d modes, TV %.3f", *ev.ModesHit, *ev.Modes, *ev.ModeTV))
 	}
 	parts = append(parts, fmt.Sprintf("%d steps in %.1f s", s.Steps, s.Seconds))
-	lines := []string{sentence(w, ev.Name+": ", strings.Join(parts, "; "))}
+	lines := []string{console.Sentence(w, ev.Name+": ", strings.Join(parts, "; "))}
 	if ev.Drawn() == nil && ev.Verdict != "" { // it was read from its file, or has no ladder
-		lines = append(lines, wrapped("verdict: ", ev.Verdict))
+		lines = append(lines, console.Wrap("verdict: ", ev.Verdict))
 	}
 	lines = append(lines, adviceLines(w, c, ev)...)
 	lines = append(lines, "everything is in "+runlog.CommandLine(s.Dir)+"; open "+runlog.CommandLine(s.Dir+"/report.html"))
-	listenerOf(cmd).feed.Tell("summary", map[string][]string{"lines": lines})
-	return printf(w, "%s\n", strings.Join(lines, "\n"))
+	console.ListenerOf(cmd).Feed.Tell("summary", map[string][]string{"lines": lines})
+	return console.Printf(w, "%s\n", strings.Join(lines, "\n"))
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"io"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -19,7 +20,7 @@ const (
 )
 
 // hasCallback reports whether a command reads answers from standard input.
-func hasCallback(cmd call) bool {
+func hasCallback(cmd console.Call) bool {
 	given, _ := cmd.Flags().GetBool(callbackFlag)
 	return given
 }

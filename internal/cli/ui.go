@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 )
@@ -33,10 +34,10 @@ type page struct {
 func openPage(address string, source dashboard.Source) (*page, error) {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
-		return nil, usageErrorf("page: address %q, give host:port such as %s", address, anyPort)
+		return nil, console.UsageErrorf("page: address %q, give host:port such as %s", address, anyPort)
 	}
 	if ip := net.ParseIP(host); host != "localhost" && (ip == nil || !ip.IsLoopback()) {
-		return nil, usageErrorf("page: address %q, give one of this machine only, such as %s: from elsewhere the page can be reached through ssh -L, or by `coordinator serve`, whose page asks for a token", address, anyPort)
+		return nil, console.UsageErrorf("page: address %q, give one of this machine only, such as %s: from elsewhere the page can be reached through ssh -L, or by `coordinator serve`, whose page asks for a token", address, anyPort)
 	}
 	listener, err := net.Listen("tcp", address)
 	if err != nil {
@@ -100,7 +101,7 @@ It can only be reached from this machine, with the link that it prints, and load
 		gallery := runs.NewGallery(args...)
 		for _, dir := range args {
 			if _, err := os.Stat(dir); err != nil {
-				return usageErrorf("%s: no such folder, give that of a run (--out of `coordinator train`) or one with such folders in it", dir)
+				return console.UsageErrorf("%s: no such folder, give that of a run (--out of `coordinator train`) or one with such folders in it", dir)
 			}
 		}
 		p, err := openPage(listen, gallery)
@@ -110,7 +111,7 @@ It can only be reached from this machine, with the link that it prints, and load
 		if runs, err := gallery.Runs(cmd.Context()); err == nil && len(runs) > 1 {
 			p.open.Set("all", "runs") // the table of runs, even if one is running
 		}
-		if err := printf(cmd.OutOrStdout(), "%s\n", p.Link()); err != nil {
+		if err := console.Printf(cmd.OutOrStdout(), "%s\n", p.Link()); err != nil {
 			return errors.Join(err, p.Close())
 		}
 		select {

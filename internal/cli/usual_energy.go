@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -15,7 +16,7 @@ import (
 const usualRungs = 6
 
 // analyticEnergy makes the energy of --energy. Missing parameters get default values, which are printed.
-func analyticEnergy(cmd call, name string, dim int, options map[string]any) (models.Energy, error) {
+func analyticEnergy(cmd console.Call, name string, dim int, options map[string]any) (models.Energy, error) {
 	options = maps.Clone(options)
 	var chosen []string
 	usual := usualOptions(name, dim, options)
@@ -32,10 +33,10 @@ func analyticEnergy(cmd call, name string, dim int, options map[string]any) (mod
 	}
 	energy, err := sampling.AnalyticEnergy(name, dim, options)
 	if err != nil {
-		return nil, usageError{err}
+		return nil, console.UsageError{Err: err}
 	}
 	if len(chosen) > 0 {
-		err = printf(cmd.ErrOrStderr(), "note: %s with %s: --set gives others\n", name, strings.Join(chosen, " and "))
+		err = console.Printf(cmd.ErrOrStderr(), "note: %s with %s: --set gives others\n", name, strings.Join(chosen, " and "))
 	}
 	return energy, err
 }
@@ -71,7 +72,7 @@ func usualOptions(name string, dim int, options map[string]any) map[string]any {
 
 // suit sets defaults for sampling an analytic energy: a ladder for discrete states, and a sampler without a Metropolis test if rows depend
 // on each other.
-func (e *energyFlags) suit(cmd call, ladder *ladderFlags) error {
+func (e *energyFlags) suit(cmd console.Call, ladder *ladderFlags) error {
 	options, _, err := e.overrides(cmd)
 	if err != nil {
 		return err
@@ -85,10 +86,10 @@ func (e *energyFlags) suit(cmd call, ladder *ladderFlags) error {
 	if err != nil {
 		return nil // energyFlags.read reports it
 	}
-	if _, discrete := energy.(models.Discrete); discrete && !changed(cmd, "rungs") {
+	if _, discrete := energy.(models.Discrete); discrete && !console.Changed(cmd, "rungs") {
 		ladder.rungs = usualRungs
 	}
-	if models.IsCoupled(energy) && !changed(cmd, "sampler") {
+	if models.IsCoupled(energy) && !console.Changed(cmd, "sampler") {
 		e.sampler = "langevin"
 	}
 	return nil
