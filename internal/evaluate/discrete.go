@@ -24,7 +24,7 @@ type discreteRecipe struct{ plainRecipe }
 // borrowing gives the evaluation of a Potts model the memory of the training's tables, and lets it read the parameters without a copy.
 func (e discreteRecipe) borrowing(l engine.Learner, evaluate func() error) error {
 	t, local := l.(*engine.Trainer)
-	if !local || !e.model.IsFamily() {
+	if !local || !e.model.Discrete().IsFamily() {
 		return evaluate()
 	}
 	t.FreeTables()
@@ -35,7 +35,7 @@ func (e discreteRecipe) cost() chainCost {
 	t := e.model.Config.Tempering
 	c := chainCost{sampleChains: e.model.Config.MeasuringChains(), logZLadders: min(t.Chains, model.MaxDiscreteLadders)}
 	if t.Rungs == 1 {
-		c.sampleChains = e.model.IndependentChains(e.model.Config.Evaluate.Samples)
+		c.sampleChains = e.model.Discrete().IndependentChains(e.model.Config.Evaluate.Samples)
 	}
 	return c
 }
@@ -71,14 +71,16 @@ func (e discreteRecipe) fitBaselines(context.Context, *datasets.Dataset, []float
 
 func (e discreteRecipe) builtInBaseline() (baseline.Estimate, func([]float64) float64) {
 	estimate := baseline.Estimate{Name: "model of independent sites", Setting: "frequencies of the training rows"}
-	return estimate, func(row []float64) float64 { return e.model.Sites().LogProb(backend.To32(row)) }
+	return estimate, func(row []float64) float64 { return e.model.Discrete().Sites().LogProb(backend.To32(row)) }
 }
 
 func (e discreteRecipe) cells() int { return e.model.Data.Space.Sites }
 
 // expectsGap is true for a penalised Potts model of a family. It has hundreds of parameters for each sequence, and a gap of tens of nats at
 // the penalty that is best for held-out rows.
-func (e discreteRecipe) expectsGap() bool { return e.model.IsFamily() && e.model.Config.Loss.L2 > 0 }
+func (e discreteRecipe) expectsGap() bool {
+	return e.model.Discrete().IsFamily() && e.model.Config.Loss.L2 > 0
+}
 
 func (e discreteRecipe) againstOverfitting(*Evaluation) advice.Remedy {
 	return regularising(e.model.Config)

@@ -41,7 +41,7 @@ func (e discreteRecipe) useFewLadders(cfg *engine.SamplerConfig, o *sampling.Tem
 	cfg.Spec.Chains = min(all, fewLadders)
 	t.Chains, t.Split = cfg.Spec.Chains, 1
 	adapting := minAdaptScans
-	if e.model.IsFamily() {
+	if e.model.Discrete().IsFamily() {
 		adapting = familyAdapting
 		*o = sampling.CheckedFromAlignment(*o, e.model.Sampler().StartingRows)
 		if rungs := int(math.Ceil(familyRungs * math.Sqrt(float64(e.model.Data.Space.Sites)))); rungs > t.Rungs {
@@ -53,7 +53,7 @@ func (e discreteRecipe) useFewLadders(cfg *engine.SamplerConfig, o *sampling.Tem
 	o.Tune, o.AdaptScans = true, e.model.Lengths().Adapting(o.AdaptScans, adapting)
 	longer := all / cfg.Spec.Chains
 	shortest, longest := min(longer, minLengthFactor), longer*e.model.Lengths().Longest()
-	if e.model.IsFamily() && e.model.Config.Optimizer.Centre {
+	if e.model.Discrete().IsFamily() && e.model.Config.Optimizer.Centre {
 		shortest, longest = min(shortest, familyMinLength), min(longest, familyMaxLength)
 	}
 	o.Scans, o.Stop = untilReliable(e.model.Config.Evaluate.Measure*shortest, e.model.Config.Evaluate.Measure*longest, cfg.Spec.Chains)
@@ -64,7 +64,7 @@ func (e discreteRecipe) useFewLadders(cfg *engine.SamplerConfig, o *sampling.Tem
 	rbm := e.model.Network.(*models.RBM)
 	layers := model.LayersOf(rbm, cfg.Spec.Chains)
 	*o = sampling.ByShard(*o, func(ladders int) models.Energy { return model.LayersOf(rbm, ladders) })
-	q, err := layers.Reference(*e.model.Sites(), theta)
+	q, err := layers.Reference(*e.model.Discrete().Sites(), theta)
 	if err != nil {
 		return err
 	}

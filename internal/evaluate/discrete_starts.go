@@ -16,7 +16,7 @@ func (e discreteRecipe) reviseSamples(ctx context.Context, b *backend.Backend, w
 			return err
 		}
 	}
-	if !HasUnmixedSubfamilies(ev) || !e.model.StartsAtDataUnlessMixed() || ev.samples == nil || e.model.PastModels() != nil {
+	if !HasUnmixedSubfamilies(ev) || !e.model.Discrete().StartsAtDataUnlessMixed() || ev.samples == nil || e.model.PastModels() != nil {
 		return nil
 	}
 	train, sampled, err := e.evaluator.PairStatistics(ev.samples)
@@ -27,7 +27,7 @@ func (e discreteRecipe) reviseSamples(ctx context.Context, b *backend.Backend, w
 	if err != nil {
 		return err
 	}
-	s, started, err := e.model.SampleFrom(ctx, b, w, nil, e.drawOptions(e.model.Sampler().DefaultDraw(ev.Samples)))
+	s, started, err := e.model.Discrete().SampleFrom(ctx, b, w, nil, e.drawOptions(e.model.Sampler().DefaultDraw(ev.Samples)))
 	if err != nil {
 		return err
 	}

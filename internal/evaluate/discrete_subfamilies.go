@@ -20,17 +20,17 @@ const maxSharesTV = 0.15
 // might not show it.
 func (e discreteRecipe) temperParts(ctx context.Context, w model.Snapshot, ev *Evaluation) error {
 	const subfamilyStream = 3 // under rng.Evaluate; the training has divided the family in another way
-	if ev.NLL != nil || !e.model.MayHaveSubfamilies() || e.model.Config.Evaluate.Measure == 0 || e.model.WhyNoDensity() != "" {
+	if ev.NLL != nil || !e.model.Discrete().MayHaveSubfamilies() || e.model.Config.Evaluate.Measure == 0 || e.model.WhyNoDensity() != "" {
 		return nil
 	}
-	s, err := e.model.FindSubfamilies(ctx, w.Theta, rng.Uint64(e.model.Config.Seed, rng.Evaluate, 0, subfamilyStream, 0))
+	s, err := e.model.Discrete().FindSubfamilies(ctx, w.Theta, rng.Uint64(e.model.Config.Seed, rng.Evaluate, 0, subfamilyStream, 0))
 	if errors.Is(err, model.ErrNoTrainingRows) {
 		return nil
 	}
 	if s == nil {
 		return err
 	}
-	if ev.subfamilies, err = e.model.MeasureSubfamilies(ctx, s, w, 0); err != nil {
+	if ev.subfamilies, err = e.model.Discrete().MeasureSubfamilies(ctx, s, w, 0); err != nil {
 		return fmt.Errorf("log Z: %w", err)
 	}
 	ev.tempering = ev.subfamilies.Tempering
@@ -45,7 +45,7 @@ func (e discreteRecipe) temperParts(ctx context.Context, w model.Snapshot, ev *E
 
 // compareEquilibrium compares samples with the model's own shares of the subfamilies with the training rows.
 func (e discreteRecipe) compareEquilibrium(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation) error {
-	s, err := e.model.SampleSubfamilies(ctx, b, w, ev.subfamilies, e.drawOptions(e.model.Sampler().DefaultDraw(ev.Samples)))
+	s, err := e.model.Discrete().SampleSubfamilies(ctx, b, w, ev.subfamilies, e.drawOptions(e.model.Sampler().DefaultDraw(ev.Samples)))
 	if err != nil {
 		return err
 	}

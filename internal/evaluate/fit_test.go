@@ -68,7 +68,7 @@ func TestDetectionOnEveryKindOfData(t *testing.T) {
 	for _, name := range []string{"two-moons.yaml", "orders.yaml", "digits.yaml", "ising.yaml", "rna/potts.yaml"} {
 		p := builtExample(t, name)
 		dim, width := p.Data.Dim, 1
-		if p.Sites() != nil {
+		if p.Discrete().Sites() != nil {
 			width = p.Data.Space.Width()
 		}
 		real := backend.To32(subset.Representative(p.Data, 500, 1))

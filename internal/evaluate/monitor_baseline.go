@@ -42,7 +42,7 @@ func (m *Monitor) addBaseline(e Evaluator, l engine.Learner, values []runlog.Val
 // if the model has neither.
 func (e Evaluator) measureFittedBaseline(l engine.Learner) *float64 {
 	if e.Kind() == model.Discrete {
-		sites := e.Sites()
+		sites := e.Discrete().Sites()
 		return new(-e.averageTestRows(func(i int) float64 { return sites.LogProb(backend.To32(e.Test.Row(i))) }))
 	}
 	if model.WhyNoBlend(e.Model) != "" {

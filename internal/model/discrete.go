@@ -11,28 +11,45 @@ import (
 
 // discreteRecipe is an energy of sites with bits or categories, such as a Potts model or an RBM. Its reference, and its base if it has one,
 // is the model of independent sites.
-type discreteRecipe struct{ plainRecipe }
+type discreteRecipe struct {
+	plainRecipe
+	states DiscreteStates
+}
+
+// discreteState is what a model of discrete states has fitted besides its network.
+type discreteState struct {
+	sites *models.Sites // see [DiscreteStates.Sites]
+}
+
+// DiscreteStates is a model as one of sites: their frequencies, chains that start at rows, and the subfamilies of aligned sequences.
+type DiscreteStates struct {
+	*discreteState
+	model *Model
+}
+
+// Discrete returns the model as one of bits or categories.
+func (m *Model) Discrete() DiscreteStates { return DiscreteStates{&m.discrete, m} }
 
 // Sites returns the smoothed frequencies of discrete training data; nil for real numbers.
-func (m *Model) Sites() *models.Sites { return m.sites }
+func (ds DiscreteStates) Sites() *models.Sites { return ds.sites }
 
 // IsFamily reports whether the model is a Potts model of aligned sequences.
-func (m *Model) IsFamily() bool {
-	return m.Config.Data.Aligned() && m.Config.Model.Kind == "pairwise" && !m.Own
+func (ds DiscreteStates) IsFamily() bool {
+	return ds.model.Config.Data.Aligned() && ds.model.Config.Model.Kind == "pairwise" && !ds.model.Own
 }
 
 func (m discreteRecipe) fit(*Constants) (models.Fit, error) {
 	d := m.model.Data
 	if m.model.facts != nil {
-		m.model.sites = &models.Sites{Space: d.Space, Logs: m.model.facts.Sites}
-		return models.Fit{Sites: m.model.sites}, nil
+		m.states.sites = &models.Sites{Space: d.Space, Logs: m.model.facts.Sites}
+		return models.Fit{Sites: m.states.sites}, nil
 	}
 	q, err := models.FitSites(d.Space, d.States(), d.Weights)
 	if err != nil {
 		return models.Fit{}, advice.Keyf("data", "%w", err)
 	}
-	m.model.sites = &q
-	return models.Fit{Sites: m.model.sites}, nil
+	m.states.sites = &q
+	return models.Fit{Sites: m.states.sites}, nil
 }
 
 func (m discreteRecipe) prepareRows() error { return m.refuseMissing() }
@@ -43,19 +60,19 @@ func (m discreteRecipe) configure(chains *engine.TrainerConfig, stored *Constant
 	if !m.model.augments() {
 		chains.PositiveStates = m.batchStates()
 	}
-	if m.model.Config.Train.CorrectShares && m.model.MayHaveSubfamilies() {
-		chains.Finish, chains.LastStep = m.model.correctShares, m.model.Steps
+	if m.model.Config.Train.CorrectShares && m.states.MayHaveSubfamilies() {
+		chains.Finish, chains.LastStep = m.states.correctShares, m.model.Steps
 	}
 	spec := &chains.Spec
 	spec.Space = m.model.Data.Space
 	if m.model.Config.Model.Base == "sites" {
-		spec.SiteBase = m.model.sites
+		spec.SiteBase = m.states.sites
 		if stored != nil && stored.Sites != nil {
 			spec.SiteBase = &models.Sites{Space: m.model.Data.Space, Logs: stored.Sites}
 		}
 	}
 	if t := m.model.Config.Tempering; t.Fresh() {
-		spec.SiteReference = m.model.sites
+		spec.SiteReference = m.states.sites
 		if t.Reference == "uniform" {
 			spec.SiteReference = new(models.UniformSites(m.model.Data.Space))
 		}
@@ -76,8 +93,8 @@ func (m discreteRecipe) batchStates() func(step int) []uint8 {
 }
 
 func (m discreteRecipe) storeStatistics(f *Facts) error {
-	f.Sites = m.model.sites.Logs
+	f.Sites = m.states.sites.Logs
 	return nil
 }
 
-func (m discreteRecipe) describe(to *ask.Model, _ engine.SamplerConfig) { to.Sites = m.model.sites }
+func (m discreteRecipe) describe(to *ask.Model, _ engine.SamplerConfig) { to.Sites = m.states.sites }

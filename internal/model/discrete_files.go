@@ -6,15 +6,13 @@ import (
 	"io"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
-	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 // HasNamedSites reports whether samples are rows of a table of bits or categories with named columns.
-func (m *Model) HasNamedSites() bool {
-	return m.Data.Space.Discrete() && len(m.Data.Columns) == m.Data.Space.Sites
+func (ds DiscreteStates) HasNamedSites() bool {
+	return ds.model.Data.Space.Discrete() && len(ds.model.Data.Columns) == ds.model.Data.Space.Sites
 }
 
 // SequencesFile, in a run's folder, has the samples of a model of aligned sequences as letters.
@@ -77,22 +75,4 @@ func (m discreteRecipe) arrays(s *Samples) (arrays []datasets.Array, note string
 	}
 	arrays = []datasets.Array{{Name: "states", Shape: []int{len(states) / space.Sites, space.Sites}, Data: states}}
 	return arrays, "; states are the numbers of the values that the sites have", nil
-}
-
-// readAnyWeights also reads the files of adabmDCA and plmc, for a Potts model of aligned sequences.
-func (m *Model) readAnyWeights(path string) (*weightsFile, error) {
-	w, err := readWeights(path) // safetensors may have any name
-	if err == nil || residues.DetectPottsFormat(path) == "" {
-		return w, err
-	}
-	if !m.IsFamily() || m.Data.Space.Binary() || m.chains.Spec.SiteBase != nil {
-		return nil, fmt.Errorf("%w; files of adabmDCA and plmc need a pairwise model of aligned sequences without a base", err)
-	}
-	potts, notes, err := residues.ReadPotts(path, m.Data.Space.Sites, m.Data.Letters)
-	if err != nil {
-		return nil, fmt.Errorf("params: %w", err)
-	}
-	dim := m.Data.Dim
-	return &weightsFile{path: path, notes: notes, tensors: []checkpoint.Tensor{{Name: "fields", Shape: []int{dim}, Data: potts.Fields},
-		{Name: "couplings", Shape: []int{dim, dim}, Data: potts.Couplings}}}, nil
 }

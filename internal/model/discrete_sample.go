@@ -19,8 +19,8 @@ const maxIndependentChains = 10_000
 
 // IndependentChains returns the number of chains that give n samples of discrete states without swaps. It is one for each sample if
 // possible, since pair correlations need independent samples, and such chains decorrelate slowly.
-func (m *Model) IndependentChains(n int) int {
-	return max(m.chains.Spec.Chains, min(n, maxIndependentChains))
+func (ds DiscreteStates) IndependentChains(n int) int {
+	return max(ds.model.chains.Spec.Chains, min(n, maxIndependentChains))
 }
 
 func (m discreteRecipe) features() drawFeatures {
@@ -33,7 +33,7 @@ func (m discreteRecipe) sample(ctx context.Context, b *backend.Backend, w Snapsh
 	if m.model.Config.Tempering.Rungs > 1 {
 		return m.sampler.sampleLadder(ctx, b, w, o)
 	}
-	chains := m.model.IndependentChains(o.Samples)
+	chains := m.states.IndependentChains(o.Samples)
 	if o.parts > 0 {
 		chains = o.Samples
 	}
@@ -79,7 +79,7 @@ func scanCounter(o DrawOptions, chains int) func(scans int) error {
 func HalfwayStates(s *Samples) []uint8 { return s.halfway }
 
 func (m discreteRecipe) addLadder(cfg *engine.SamplerConfig) {
-	cfg.Spec.SiteReference = m.model.sites
+	cfg.Spec.SiteReference = m.states.sites
 	if m.model.chains.Spec.Rungs < 2 && cfg.Spec.Chains > MaxDiscreteLadders {
 		cfg.Spec.Chains, cfg.Tempering.Chains = MaxDiscreteLadders, MaxDiscreteLadders
 	}

@@ -16,7 +16,7 @@ import (
 // This file draws discrete states by chains that start at training rows or at given rows. Such chains stay in the modes in which they
 // start, so their samples have the shares of the starts, even if the model's equilibrium has others.
 
-// ErrNoTrainingRows is returned by [Model.SampleFrom] if chains are to start at training rows that cannot be read.
+// ErrNoTrainingRows is returned by [DiscreteStates.SampleFrom] if chains are to start at training rows that cannot be read.
 var ErrNoTrainingRows = errors.New("the training rows are missing, have changed, or are too many to read again")
 
 // Started describes samples whose chains started at rows.
@@ -38,29 +38,29 @@ func (s Started) String() string {
 
 // StartsAtDataUnlessMixed reports whether samples start at training rows by default if the model's chains do not mix. That holds for aligned
 // sequences without a ladder, whose subfamilies no single chain leaves.
-func (m *Model) StartsAtDataUnlessMixed() bool {
-	return m.Data.Letters != "" && m.Config.Tempering.Rungs == 1 && !m.IsShortRun()
+func (ds DiscreteStates) StartsAtDataUnlessMixed() bool {
+	return ds.model.Data.Letters != "" && ds.model.Config.Tempering.Rungs == 1 && !ds.model.IsShortRun()
 }
 
 // SampleFrom draws discrete states by chains without swaps, each of o.Burn scans. Chain i starts at row i mod n of starts, the values of
 // the sites [n·sites]; with nil, the chains start at training rows, each as often as its weight says. The samples have no Round.
-func (m *Model) SampleFrom(ctx context.Context, b *backend.Backend, w Snapshot, starts []uint8, o DrawOptions) (*Samples, Started, error) {
-	space, started := m.Data.Space, Started{AtData: starts == nil}
+func (ds DiscreteStates) SampleFrom(ctx context.Context, b *backend.Backend, w Snapshot, starts []uint8, o DrawOptions) (*Samples, Started, error) {
+	space, started := ds.model.Data.Space, Started{AtData: starts == nil}
 	if o.Seed == 0 {
-		o.Seed = rng.Uint64(m.Config.Seed, rng.Sample, 0, 0, 0)
+		o.Seed = rng.Uint64(ds.model.Config.Seed, rng.Sample, 0, 0, 0)
 	}
 	chains := min(o.Samples, maxIndependentChains)
 	if started.AtData {
-		if starts = m.drawTrainingRows(chains, o.Seed); starts == nil {
+		if starts = ds.drawTrainingRows(chains, o.Seed); starts == nil {
 			return nil, started, ErrNoTrainingRows
 		}
 	}
 	startOf := func(chain int) []uint8 { return starts[chain*space.Sites%len(starts):][:space.Sites] }
-	first := make([]float32, chains*m.Data.Dim)
+	first := make([]float32, chains*ds.model.Data.Dim)
 	for c := range chains {
-		space.Expand(startOf(c), first[c*m.Data.Dim:][:m.Data.Dim])
+		space.Expand(startOf(c), first[c*ds.model.Data.Dim:][:ds.model.Data.Dim])
 	}
-	t, err := engine.NewTrainer(b, withoutLadder(m.Sampler().chainsConfig(w, o.Seed, chains)))
+	t, err := engine.NewTrainer(b, withoutLadder(ds.model.Sampler().chainsConfig(w, o.Seed, chains)))
 	if err != nil {
 		return nil, started, err
 	}
@@ -68,7 +68,7 @@ func (m *Model) SampleFrom(ctx context.Context, b *backend.Backend, w Snapshot, 
 	if err := t.StartFrom(w.Theta, first); err != nil {
 		return nil, started, err
 	}
-	s, err := m.Sampler().sampleChains(ctx, t, o, chainOptions{afterScan: scanCounter(o, chains), mayReturn: true})
+	s, err := ds.model.Sampler().sampleChains(ctx, t, o, chainOptions{afterScan: scanCounter(o, chains), mayReturn: true})
 	if err != nil {
 		return nil, started, err
 	}
@@ -93,8 +93,8 @@ func (m *Model) SampleFrom(ctx context.Context, b *backend.Backend, w Snapshot, 
 }
 
 // drawTrainingRows returns the sites of n training rows in random order, [n·sites]; nil if the rows are not available.
-func (m *Model) drawTrainingRows(n int, seed uint64) (states []uint8) {
-	d := m.trainingRows()
+func (ds DiscreteStates) drawTrainingRows(n int, seed uint64) (states []uint8) {
+	d := ds.model.trainingRows()
 	if d == nil || d.N() == 0 {
 		return nil
 	}

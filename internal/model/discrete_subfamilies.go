@@ -25,16 +25,16 @@ const (
 	subfamilyScans    = 100    // replaces evaluate.measure where that is 0
 )
 
-// MayHaveSubfamilies reports whether [Model.FindSubfamilies] applies: to a Potts model of sequences with at least three letters.
-func (m *Model) MayHaveSubfamilies() bool {
-	_, pairwise := m.chains.Spec.Network.(*models.Pairwise)
-	return m.IsFamily() && pairwise && m.Data.Space.Width() > 1
+// MayHaveSubfamilies reports whether [DiscreteStates.FindSubfamilies] applies: to a Potts model of sequences with at least three letters.
+func (ds DiscreteStates) MayHaveSubfamilies() bool {
+	_, pairwise := ds.model.chains.Spec.Network.(*models.Pairwise)
+	return ds.IsFamily() && pairwise && ds.model.Data.Space.Width() > 1
 }
 
 // FindSubfamilies returns the subfamilies between which chains do not pass under the parameters theta; nil if there are none. The error is
 // [ErrNoTrainingRows] or that of ctx.
-func (m *Model) FindSubfamilies(ctx context.Context, theta []float32, seed uint64) (*subfamily.Subfamilies, error) {
-	f, err := m.family(theta, seed)
+func (ds DiscreteStates) FindSubfamilies(ctx context.Context, theta []float32, seed uint64) (*subfamily.Subfamilies, error) {
+	f, err := ds.family(theta, seed)
 	if err != nil {
 		return nil, err
 	}
@@ -42,12 +42,12 @@ func (m *Model) FindSubfamilies(ctx context.Context, theta []float32, seed uint6
 }
 
 // family returns the model with the parameters theta, which it shares, and with its training rows; of very many, the seed chooses some.
-func (m *Model) family(theta []float32, seed uint64) (subfamily.Family, error) {
-	d := m.trainingRows()
+func (ds DiscreteStates) family(theta []float32, seed uint64) (subfamily.Family, error) {
+	d := ds.model.trainingRows()
 	if d == nil || d.N() == 0 {
 		return subfamily.Family{}, ErrNoTrainingRows
 	}
-	f := subfamily.Family{Network: m.chains.Spec.Network.(*models.Pairwise), Base: m.chains.Spec.SiteBase, Theta: theta, Rows: d.States(), Weights: d.Weights}
+	f := subfamily.Family{Network: ds.model.chains.Spec.Network.(*models.Pairwise), Base: ds.model.chains.Spec.SiteBase, Theta: theta, Rows: d.States(), Weights: d.Weights}
 	if d.N() > maxSubfamilyRows {
 		all, sites := f.Rows, d.Space.Sites
 		f.Rows, f.Weights = nil, nil
@@ -62,8 +62,8 @@ func (m *Model) family(theta []float32, seed uint64) (subfamily.Family, error) {
 }
 
 // MeasureSubfamilies runs the ladders of subfamilies for the lengths of the section evaluate. scans, unless 0, replaces evaluate.measure.
-func (m *Model) MeasureSubfamilies(ctx context.Context, s *subfamily.Subfamilies, w Snapshot, scans int) (*subfamily.Measurement, error) {
-	l := subfamily.Lengths{Adapt: m.lengths.Adapting(m.Config.Evaluate.Scans, subfamilyAdapting), Scans: cmp.Or(scans, m.Config.Evaluate.Measure), Draws: subfamilyDraws}
+func (ds DiscreteStates) MeasureSubfamilies(ctx context.Context, s *subfamily.Subfamilies, w Snapshot, scans int) (*subfamily.Measurement, error) {
+	l := subfamily.Lengths{Adapt: ds.model.lengths.Adapting(ds.model.Config.Evaluate.Scans, subfamilyAdapting), Scans: cmp.Or(scans, ds.model.Config.Evaluate.Measure), Draws: subfamilyDraws}
 	if l.Scans == 0 {
 		l.Adapt, l.Scans = subfamilyAdapting, subfamilyScans
 	}
@@ -72,7 +72,7 @@ func (m *Model) MeasureSubfamilies(ctx context.Context, s *subfamily.Subfamilies
 	if err != nil {
 		return nil, err
 	}
-	found.Tempering.Name, found.Tempering.Step = m.Config.Name, w.Step
+	found.Tempering.Name, found.Tempering.Step = ds.model.Config.Name, w.Step
 	return found, nil
 }
 
@@ -90,8 +90,8 @@ func subfamilyProgress() func(done, of int) {
 
 // SampleSubfamilies draws samples with the model's own shares of its subfamilies. Each starts at a state of their ladders, and makes o.Burn
 // scans of its own, so that samples from the same state differ.
-func (m *Model) SampleSubfamilies(ctx context.Context, b *backend.Backend, w Snapshot, found *subfamily.Measurement, o DrawOptions) (*Samples, error) {
-	s, _, err := m.SampleFrom(ctx, b, w, found.States(min(o.Samples, maxIndependentChains)), o)
+func (ds DiscreteStates) SampleSubfamilies(ctx context.Context, b *backend.Backend, w Snapshot, found *subfamily.Measurement, o DrawOptions) (*Samples, error) {
+	s, _, err := ds.SampleFrom(ctx, b, w, found.States(min(o.Samples, maxIndependentChains)), o)
 	if err != nil {
 		return nil, err
 	}
@@ -100,10 +100,10 @@ func (m *Model) SampleSubfamilies(ctx context.Context, b *backend.Backend, w Sna
 }
 
 // correctShares changes the fields in theta until the subfamilies have the shares of the data.
-func (m *Model) correctShares(theta []float32) error {
+func (ds DiscreteStates) correctShares(theta []float32) error {
 	const correctionStream = 2 // under rng.Sample
-	seed := rng.Uint64(m.Config.Seed, rng.Sample, correctionStream, 0, 0)
-	f, err := m.family(theta, seed)
+	seed := rng.Uint64(ds.model.Config.Seed, rng.Sample, correctionStream, 0, 0)
+	f, err := ds.family(theta, seed)
 	if err != nil {
 		return err
 	}

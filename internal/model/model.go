@@ -53,8 +53,9 @@ type Model struct {
 	Changed string
 
 	// What belongs to one recipe. Each is zero under the others.
-	table    tableState   // see [Model.Table]
-	contexts contextState // see [Model.Contexts]
+	table    tableState    // see [Model.Table]
+	contexts contextState  // see [Model.Contexts]
+	discrete discreteState // see [Model.Discrete]
 
 	kind      Kind   // see [Model.Kind]
 	facts     *Facts // from which the model was built; nil if it was built from the data
@@ -70,7 +71,6 @@ type Model struct {
 	past     []PastModel                          // earlier models that an evaluation uses as a ladder; nil for the ladder of the experiment
 	fitted   *models.Gaussian                     // fitted to the training rows, with their width; nil until gaussian is called
 	batches  interface{ Indices(step int) []int } // depends only on the step
-	sites    *models.Sites                        // frequencies of discrete data, smoothed; nil for real numbers
 	chains   engine.TrainerConfig                 // for an energy: how it is sampled, and how it is trained if its loss uses chains
 	data     engine.DataConfig                    // for a loss without chains
 	ownRows  bool                                 // Data come from the caller

@@ -75,7 +75,7 @@ func (m *Model) recipe() recipe {
 	case Scales:
 		return scalesRecipe{noiseRecipe{plain}}
 	case Discrete:
-		return discreteRecipe{plain}
+		return discreteRecipe{plain, m.Discrete()}
 	case Flow:
 		return flowRecipe{plain}
 	case Conditional:

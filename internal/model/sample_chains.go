@@ -27,7 +27,7 @@ func (sm Sampler) chainsConfig(w Snapshot, seed uint64, chains int) engine.Train
 	cfg.Tempering.Scans, cfg.Buffer.Warmup, cfg.Buffer.Reinit = 1, 0, 0
 	if cfg.Buffer.Init == "" || cfg.Buffer.Init == "data" {
 		cfg.Buffer.Init = "normal" // starting at the data would hide modes that the chains cannot reach
-		if sm.model.Base != nil || sm.model.Reference != nil || sm.model.sites != nil {
+		if sm.model.Base != nil || sm.model.Reference != nil || sm.model.discrete.sites != nil {
 			cfg.Buffer.Init = "reference"
 		}
 	}

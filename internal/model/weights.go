@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/data/residues"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
@@ -222,4 +223,22 @@ func PutWeights(path string, cut *checkpoint.Cut, n models.Network) (notes []str
 		return nil, err
 	}
 	return w.into(cut, n)
+}
+
+// readAnyWeights also reads the files of adabmDCA and plmc, for a Potts model of aligned sequences.
+func (m *Model) readAnyWeights(path string) (*weightsFile, error) {
+	w, err := readWeights(path) // safetensors may have any name
+	if err == nil || residues.DetectPottsFormat(path) == "" {
+		return w, err
+	}
+	if !m.Discrete().IsFamily() || m.Data.Space.Binary() || m.chains.Spec.SiteBase != nil {
+		return nil, fmt.Errorf("%w; files of adabmDCA and plmc need a pairwise model of aligned sequences without a base", err)
+	}
+	potts, notes, err := residues.ReadPotts(path, m.Data.Space.Sites, m.Data.Letters)
+	if err != nil {
+		return nil, fmt.Errorf("params: %w", err)
+	}
+	dim := m.Data.Dim
+	return &weightsFile{path: path, notes: notes, tensors: []checkpoint.Tensor{{Name: "fields", Shape: []int{dim}, Data: potts.Fields},
+		{Name: "couplings", Shape: []int{dim, dim}, Data: potts.Couplings}}}, nil
 }

@@ -48,7 +48,7 @@ const shownPairs = 20_000
 
 // PairsFigure plots frequencies and pair correlations of samples against those of the training rows.
 func (r Reporter) PairsFigure(samples *model.Samples, step int) (*plots.Figure, error) {
-	if r.Sites() == nil {
+	if r.Discrete().Sites() == nil {
 		return nil, errors.New("pairs: the data are real numbers, want bits or categories")
 	}
 	if r.Data.N() == 0 {

@@ -80,7 +80,7 @@ func (r Reporter) contactsTable(l engine.Learner) ([]byte, error) {
 	}
 	slices.SortStableFunc(pairs, func(a, b pair) int { return cmp.Compare(b.v, a.v) })
 	name := func(site int) string { return strconv.Itoa(site + first) }
-	if r.HasNamedSites() {
+	if r.Discrete().HasNamedSites() {
 		name = func(site int) string { return model.CSVField(r.Data.Columns[site]) }
 	}
 	var out strings.Builder

@@ -156,9 +156,9 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 		return m.sampleFromPoints(ctx, r, o)
 	case r.Starts.atRows():
 		return m.sampleFromRows(ctx, r, o, false)
-	case !r.Starts.given() && !r.AlongPastModels && m.run.Parts.StartsAtDataUnlessMixed():
+	case !r.Starts.given() && !r.AlongPastModels && m.run.Parts.Discrete().StartsAtDataUnlessMixed():
 		return m.sampleUnlessUnmixed(ctx, r, o)
-	case r.Starts.Named == StartsReference && !r.AlongPastModels && m.run.Parts.StartsAtDataUnlessMixed():
+	case r.Starts.Named == StartsReference && !r.AlongPastModels && m.run.Parts.Discrete().StartsAtDataUnlessMixed():
 		return m.sampleFromReference(ctx, r, o)
 	}
 	return m.sampleRun(ctx, r, o)

@@ -43,7 +43,7 @@ func (m *Model) checkStarts(r SampleRequest) error {
 		return invalid(InvalidOption, "starts", "%q, want %s, %s, %s or rows", named, StartsData, StartsReference, StartsSubfamilies)
 	case !m.run.Parts.Data.Space.Discrete() && m.hasClassContexts():
 		return invalid(InvalidOption, "starts", "%s is a conditional model, which is sampled for each context by itself: leave them out", m.name)
-	case named == StartsSubfamilies && !m.run.Parts.MayHaveSubfamilies():
+	case named == StartsSubfamilies && !m.run.Parts.Discrete().MayHaveSubfamilies():
 		return invalid(InvalidOption, "starts", "%s needs a Potts model of aligned sequences, which %s is not: use %s or %s", named, m.name, StartsData, StartsReference)
 	case named == StartsSubfamilies && (r.AlongPastModels || r.Scans > 0 || r.Stop != sampling.Until{}):
 		return invalid(InvalidOption, "starts", "the ladders of %s have their own path and end by themselves: leave out %s and the rules that end scans", named, Option("path"))
@@ -68,7 +68,7 @@ func (m *Model) sampleFromRows(ctx context.Context, r SampleRequest, o model.Dra
 		o.Burn = m.run.Parts.Config.Evaluate.Scans
 	}
 	o.Scan = nil // the progress of a sampling counts the scans of a ladder
-	states, started, err := m.run.Parts.SampleFrom(ctx, m.device, w, starts, o)
+	states, started, err := m.run.Parts.Discrete().SampleFrom(ctx, m.device, w, starts, o)
 	if errors.Is(err, model.ErrNoTrainingRows) && !unmixed {
 		return nil, failed(InvalidOption, "starts", "%v: give the rows themselves", err)
 	}
@@ -83,7 +83,7 @@ func (m *Model) sampleFromRows(ctx context.Context, r SampleRequest, o model.Dra
 	if unmixed {
 		s.Status = tempering.StatusDoesNotMix
 		s.Verdict = messagef("does not mix from independent sites; instead %s; %s chooses other starts", started.String(), Option("starts"))
-		if m.run.Parts.MayHaveSubfamilies() {
+		if m.run.Parts.Discrete().MayHaveSubfamilies() {
 			s.Verdict = messagef("does not mix from independent sites; instead %s; %s with the value %s gives the model's own", started.String(), Option("starts"), StartsSubfamilies)
 		}
 	}
@@ -137,14 +137,14 @@ func (m *Model) hasUnmixedSubfamilies(ctx context.Context) (bool, error) {
 		return evaluate.HasUnmixedSubfamilies(ev), nil
 	}
 	potts := m.run.Parts
-	if !potts.MayHaveSubfamilies() {
+	if !potts.Discrete().MayHaveSubfamilies() {
 		return false, nil
 	}
 	theta, err := m.run.Trainer.Theta()
 	if err != nil {
 		return false, err
 	}
-	found, err := potts.FindSubfamilies(ctx, theta, potts.Config.Seed)
+	found, err := potts.Discrete().FindSubfamilies(ctx, theta, potts.Config.Seed)
 	if errors.Is(err, model.ErrNoTrainingRows) {
 		return false, nil
 	}
@@ -158,7 +158,7 @@ func (m *Model) sampleSubfamilies(ctx context.Context, r SampleRequest, o model.
 	if err != nil {
 		return nil, err
 	}
-	subfamilies, err := potts.FindSubfamilies(ctx, w.Theta, rng.Uint64(cmp.Or(o.Seed, potts.Config.Seed), rng.Sample, 0, 0, 1))
+	subfamilies, err := potts.Discrete().FindSubfamilies(ctx, w.Theta, rng.Uint64(cmp.Or(o.Seed, potts.Config.Seed), rng.Sample, 0, 0, 1))
 	switch {
 	case errors.Is(err, model.ErrNoTrainingRows):
 		return nil, failed(InvalidOption, "starts", "%v: subfamilies are found from them, so restore them or use other starts", err)
@@ -168,14 +168,14 @@ func (m *Model) sampleSubfamilies(ctx context.Context, r SampleRequest, o model.
 		notice.Say("the chains pass between all parts of the family, so it is sampled as a whole")
 		return m.sampleRun(ctx, r, o)
 	}
-	found, err := potts.MeasureSubfamilies(ctx, subfamilies, w, r.MinScans)
+	found, err := potts.Discrete().MeasureSubfamilies(ctx, subfamilies, w, r.MinScans)
 	if err != nil {
 		return nil, err
 	}
 	if o.Scan = nil; r.Burn == nil {
 		o.Burn = potts.Config.Evaluate.Scans
 	}
-	states, err := potts.SampleSubfamilies(ctx, m.device, w, found, o)
+	states, err := potts.Discrete().SampleSubfamilies(ctx, m.device, w, found, o)
 	if err != nil {
 		return nil, err
 	}
