@@ -10,4 +10,7 @@
 //
 // The NLL is E(x) + log Z. log Z comes from quadrature in one and two dimensions, from enumeration of few discrete states, from importance
 // sampling of a table's mixture, or else from bridge sampling along a ladder. If it is unreliable, [Evaluation.NLLDoubt] says why.
+//
+// The floor's main type is [Evaluator], and its result an [Evaluation]. Package report draws it, dashboard is the live page, and progress
+// warns during a training. The floor may import internal/model and all below it; only report and dashboard draw.
 package evaluate

@@ -11,7 +11,8 @@
 //	resolved, err := experiment.Marshal(config) // loads back to the same value
 //	notes, err := experiment.Explain(config)    // the same, and for every key what it does and who set it
 //
-// Each section is the Config of the package that it configures. This package adds the rules between sections.
+// Each section is the Config of the package that it configures. This package adds the rules between sections, and decide.go the
+// defaults. The floor's main type is [Config], and pkg/experiment is its door. It may import internal/engine and all below it.
 package experiment
 
 import (

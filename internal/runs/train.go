@@ -14,6 +14,10 @@
 //	  report.Write              pictures and report.html
 //
 // For given shards, the results do not depend on which learner makes the steps. `go doc ./internal/training Loop.Run` and the like describe each call.
+//
+// The floor's main type is [Run], an opened folder. Package query answers questions to its model, sweep trains many runs, autoconfig makes an
+// experiment from data alone, and gonetwork keeps a network of Go. inputs and unused guard the user's files. The floor may import
+// internal/coordinator and all below it.
 package runs
 
 import (
