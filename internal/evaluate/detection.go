@@ -88,9 +88,9 @@ func (e Evaluator) detectBy(ev *Evaluation, in detectionInput, explain bool) {
 			d.ReadRow(row, i)
 			e.Data.Augment(row, -1, i) // the model has learnt flips and shifts
 			if noise > 0 {
-				imagefit.MapChannels(e.Channels(), row)
+				imagefit.MapChannels(e.Noise.Channels, row)
 				floats.AddScaled(row, noise, stream.Normals(dim))
-				imagefit.UnmapChannels(e.Channels(), row)
+				imagefit.UnmapChannels(e.Noise.Channels, row)
 			}
 			out.Rows = append(out.Rows, features(row, gapsOf(d.Gaps, i))...)
 		}

@@ -48,7 +48,7 @@ func (e Evaluator) compareImages(ev *Evaluation) {
 	for _, k := range subset.Random(len(rows), nil, limit, e.Config.Seed) {
 		row := slices.Clone(e.Test.Row(rows[k]))
 		e.Data.Augment(row, -1, rows[k]) // the model has learnt flips and shifts
-		e.RepairRow(row)
+		e.Noise.RepairRow(row)
 		data.images = append(data.images, e.Data.Pictures(row))
 	}
 	if min(len(samples.images), len(data.images)) < minImages {

@@ -26,9 +26,9 @@ func (e noiseRecipe) cost() chainCost {
 // baselineStates is [Evaluator.baselineRows] with the maps of the channels and the noise of the model.
 func (e noiseRecipe) baselineStates(clean *datasets.Dataset, steps int) (train []float64, o baseline.Options) {
 	train, o = e.evaluator.baselineRows(clean, steps)
-	if o.Noise = e.model.Levels().SigmaMin; e.model.Channels() != nil { // the test rows are states
+	if o.Noise = e.model.Noise.Levels.SigmaMin; e.model.Noise.Channels != nil { // the test rows are states
 		train = slices.Clone(train)
-		imagefit.MapChannels(e.model.Channels(), train)
+		imagefit.MapChannels(e.model.Noise.Channels, train)
 	}
 	return train, o
 }
@@ -36,7 +36,7 @@ func (e noiseRecipe) baselineStates(clean *datasets.Dataset, steps int) (train [
 // fitBaselines adds a mixture along the axes of the covariance if there is one, and a scale mixture for small images.
 func (e noiseRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, test []float64, steps int) (out []baseline.Estimate, err error) {
 	train, o := e.baselineStates(clean, steps)
-	if axes := e.model.Covariance(); axes != nil {
+	if axes := e.model.Noise.Covariance(); axes != nil {
 		estimate := baseline.New(axes.Project(train), axes.Project(test), e.model.Data.Dim, o).DiagonalMixture()
 		estimate.Setting += " along the model's axes"
 		out = append(out, estimate)
@@ -53,7 +53,7 @@ func (e noiseRecipe) fitBaselines(ctx context.Context, clean *datasets.Dataset, 
 }
 
 func (e noiseRecipe) annotateLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation) error {
-	ev.NLLNoise = e.model.Levels().SigmaMin
+	ev.NLLNoise = e.model.Noise.Levels.SigmaMin
 	return e.dequantisedBits(ctx, b, w.Theta, ev)
 }
 
@@ -63,12 +63,12 @@ func (e noiseRecipe) drawOptions(o model.DrawOptions) model.DrawOptions { return
 // detectionInput has the samples as they are delivered. Channels with their own maps have no common shades.
 func (e noiseRecipe) detectionInput(s *model.Samples) detectionInput {
 	in := e.plainRecipe.detectionInput(s)
-	if e.model.Channels() != nil {
+	if e.model.Noise.Channels != nil {
 		in.bins = func(rows []float64, _ float64) detection.Bins { return detection.NewBins(rows, len(in.columns), 0) }
 	}
 	if noisy := model.NoisyStates(s); noisy != nil {
 		before := in
-		before.states, before.noise = noisy, e.model.Levels().SigmaMin
+		before.states, before.noise = noisy, e.model.Noise.Levels.SigmaMin
 		in.beforeDenoising = &before
 	}
 	return in
@@ -88,9 +88,9 @@ func (e noiseRecipe) betterSamples(ev *Evaluation) (lead string, _ remedies) {
 		return e.plainRecipe.betterSamples(ev)
 	}
 	var r remedies
-	r.when(e.model.Covariance() != nil && !e.model.Sampler().DrawsLastStep(), advice.Set("tempering.last_step", "draw"))
-	lead = fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try ", e.model.Levels().SigmaMin)
+	r.when(e.model.Noise.Covariance() != nil && !e.model.Sampler().DrawsLastStep(), advice.Set("tempering.last_step", "draw"))
+	lead = fmt.Sprintf("noise of %.3g hides the detail: remove extreme values from the data, or try ", e.model.Noise.Levels.SigmaMin)
 	return lead, append(r, less("tempering.sigma_min", e.model.Config.Tempering.SigmaMin))
 }
 
-func (e noiseRecipe) describe(ev *Evaluation) { ev.Transforms = e.model.Channels().Kinds() }
+func (e noiseRecipe) describe(ev *Evaluation) { ev.Transforms = e.model.Noise.Channels.Kinds() }

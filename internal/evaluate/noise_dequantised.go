@@ -18,13 +18,13 @@ import (
 // dequantisedBits records the bits per dimension of all test images with uniform noise of one step and no other (Theis et al. 2016), for a model
 // of rows with noise that has a log Z. It records nothing unless the numbers of the file are whole.
 func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, theta []float32, ev *Evaluation) error {
-	if e.model.PixelRange() == nil || ev.LogZ == nil {
+	if e.model.Noise.PixelRange == nil || ev.LogZ == nil {
 		return nil
 	}
 	const noiseStream = 2 // after those of the training and the test rows
 	energy, dim := e.model.Spec().Energy(), e.model.Data.Dim
 	steps := e.model.Constants().Data.Scale
-	bound := imagefit.DecoderBound{Network: e.model.Noisy(), Floor: e.decoderFloor()}
+	bound := imagefit.DecoderBound{Network: e.model.Noise.Network, Floor: e.decoderFloor()}
 	stream := rng.New(e.model.Config.Seed, rng.DataNoise, math.MaxUint32, noiseStream)
 	var compiled [2]engine.Programs
 	defer compiled[0].Close()
@@ -43,11 +43,11 @@ func (e noiseRecipe) dequantisedBits(ctx context.Context, b *backend.Backend, th
 				rows[i] += (stream.Float64() - 0.5) * steps[i%dim]
 			}
 		}
-		imagefit.RepairPixels(e.model.PixelRange(), rows)
-		logDet += imagefit.MapChannels(e.model.Channels(), rows)
+		imagefit.RepairPixels(e.model.Noise.PixelRange, rows)
+		logDet += imagefit.MapChannels(e.model.Noise.Channels, rows)
 		some, _, err := engine.AtPointsAgain(ctx, b, &compiled[0], energy, theta, rows, false)
 		energies = append(energies, some...)
-		if err == nil && e.model.Covariance() != nil && e.model.Channels() == nil { // the floor of the bound needs equal steps
+		if err == nil && e.model.Noise.Covariance() != nil && e.model.Noise.Channels == nil { // the floor of the bound needs equal steps
 			var pairs []float64
 			for row := range slices.Chunk(rows, dim) {
 				pairs = append(append(pairs, row...), stream.Normals(dim)...)

@@ -108,7 +108,7 @@ func (e Evaluator) scaleMixture(ctx context.Context, train, test []float64, o ba
 	// A set takes 9·n·dim² multiplications, which are about thirty times as fast as those of the other baselines.
 	const passes, speedUp = 9, 30
 	sets := int(speedUp * o.Work / (passes * float64(len(train)) * float64(e.Data.Dim)))
-	q, err := imagefit.FitScalesContext(ctx, train, imagefit.ScaleOptions{Shape: e.SeparableShape(), Noise: o.Noise, Sets: min(sets, imagefit.UsualSets), Seed: o.Seed, Blocks: o.Blocks, Quiet: true})
+	q, err := imagefit.FitScalesContext(ctx, train, imagefit.ScaleOptions{Shape: model.SeparableShape(e.Data), Noise: o.Noise, Sets: min(sets, imagefit.UsualSets), Seed: o.Seed, Blocks: o.Blocks, Quiet: true})
 	if err != nil {
 		return baseline.Estimate{}, fmt.Errorf("baseline scale mixture: %w", err)
 	}

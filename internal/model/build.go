@@ -210,6 +210,7 @@ func (m *Model) buildNetwork(own models.Network, stored *Constants) error {
 	if m.Network, err = recipe.wrap(network, fit); err != nil {
 		return err
 	}
+	m.Noise.Network, _ = m.Network.(*models.Noisy)
 	if err := m.checkNetwork(); err != nil {
 		return err
 	}

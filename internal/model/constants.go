@@ -98,14 +98,14 @@ const listedFactors = 1 << 20
 // Constants returns the constants of the model.
 func (m *Model) Constants() Constants {
 	dim := m.Data.Dim
-	c := Constants{Base: m.Base, flat: m.data.Flat, ellipsoid: m.ellipsoid, student: m.student, domain: m.domain, Mixture: m.Mixture, transform: m.table.transform, covariance: m.Covariance(), channels: m.channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
+	c := Constants{Base: m.Base, flat: m.data.Flat, ellipsoid: m.ellipsoid, student: m.student, domain: m.domain, Mixture: m.Mixture, transform: m.table.transform, covariance: m.Noise.Covariance(), channels: m.Noise.Channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
 	if q := m.chains.Spec.SiteBase; q != nil {
 		c.Sites = q.Logs
 	}
 	if f, ok := m.Network.(models.Fitted); ok {
 		c.Fitted = f.Fitted()
-	} else if m.levels != nil {
-		c.Fitted = []float64{m.levels.Low, m.levels.High}
+	} else if m.Noise.Levels != nil {
+		c.Fitted = []float64{m.Noise.Levels.Low, m.Noise.Levels.High}
 	}
 	if m.Config.Data.Path != "" && m.Data.Scale != nil { // the scaling of a toy set is part of its distribution
 		c.Data = m.Data.Affine

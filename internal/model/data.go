@@ -29,8 +29,8 @@ func (m *Model) gaussian(scale float64) (models.Gaussian, error) {
 		if m.Data.Weights != nil && (m.Kind() == Plain || m.Kind() == Table) {
 			of = subset.ByWeight(m.Data, len(of), m.Config.Seed)
 		}
-		if m.channels != nil {
-			read = m.stateReader()
+		if m.Noise.Channels != nil {
+			read = m.Noise.stateReader(m.Data)
 		}
 		q, err := models.FitGaussianTo(len(of), m.Data.Dim, func(out []float64, k int) { read(out, of[k]) }, 1)
 		if err != nil {

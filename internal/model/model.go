@@ -12,7 +12,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
-	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -43,6 +42,9 @@ type Model struct {
 	// Mixture replaces Base and Reference with model.base: mixture; these then have its moments. Nil with other bases.
 	Mixture *models.NormalMixture
 	Steps   int // total number of training steps
+
+	// Noise describes the rows of a model that is trained on them with noise; it is zero for others.
+	Noise NoisePath
 
 	// NoLaw is set if exp(−E) of the trained energy is not a density of the data.
 	NoLaw bool
@@ -99,11 +101,6 @@ type Model struct {
 
 	fixed   terms.Fixed    // of the network before the recipe wraps it
 	teacher *terms.Teacher // of the coupling reflow; else nil
-
-	levels     *models.NoiseLevels  // see [Model.Levels]
-	pixelRange *imagefit.PixelRange // of images with such noise, whose hot pixels are replaced; else nil
-
-	channels *imagefit.ChannelMaps // from such rows to states, see noise_channels.go; nil for most models
 
 	keptStep *int // the step whose weights early stopping kept, for the titles of figures; nil for the learner's
 	// logDets has log |det ∂z/∂x| for each row of Data and Test if these are states instead of rows, see Encoded; else nil.

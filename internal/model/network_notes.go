@@ -13,7 +13,7 @@ func NetworkNotes(m *Model) (notes []runlog.Note) {
 	if scaling := m.describeStandardising(); scaling != "" {
 		notes = append(notes, runlog.Note{Code: "base", Text: "data: " + scaling})
 	}
-	if around := m.Around(); around != "" {
+	if around := m.Noise.DescribeAround(); around != "" {
 		notes = append(notes, runlog.Note{Code: "noise_levels", Text: "model: " + around})
 	}
 	if network, ok := flat.Unwrap(m.Network).(interface{ Notes() []string }); ok {

@@ -20,27 +20,27 @@ import (
 
 // noiseRecipe is an energy E(x, σ) whose rungs are noise levels (tempering.path: noise). Its distribution is that of the data with the noise
 // of the target rung: likelihoods are of rows with that noise, and samples have it removed.
-type noiseRecipe struct{ plainRecipe }
-
-// Noisy returns the network if the rungs are its noise levels; else nil.
-func (m *Model) Noisy() *models.Noisy {
-	n, _ := m.Network.(*models.Noisy)
-	return n
+type noiseRecipe struct {
+	plainRecipe
+	noise *NoisePath
 }
 
-// PixelRange returns the range of images on the path noise, to which hot pixels are clipped; nil for other data and recipes.
-func (m *Model) PixelRange() *imagefit.PixelRange { return m.pixelRange }
+// NoisePath is what a model of rows with noise has fitted: the levels of the noise, and how images become its states. Its zero value
+// describes rows without noise, which it leaves as they are.
+type NoisePath struct {
+	Levels     *models.NoiseLevels   // the range of the states, and the noise that they get
+	Network    *models.Noisy         // the model's, if the rungs are its noise levels; nil for a scale mixture
+	PixelRange *imagefit.PixelRange  // to which hot pixels are clipped; nil unless the rows are images
+	Channels   *imagefit.ChannelMaps // from the rows of Data to the states under tempering.transform; nil if the states are the rows
+}
 
 // Covariance returns the covariance along whose axes the noise levels lie; nil without tempering.covariance.
-func (m *Model) Covariance() *spectral.Covariance {
-	if m.Noisy() == nil {
+func (n NoisePath) Covariance() *spectral.Covariance {
+	if n.Network == nil {
 		return nil
 	}
-	return spectral.Of(m.Noisy().NoiseConditional).Covariance()
+	return spectral.Of(n.Network.NoiseConditional).Covariance()
 }
-
-// Levels returns the range of the states and the noise that the model's rows have; nil for a model of rows without noise.
-func (m *Model) Levels() *models.NoiseLevels { return m.levels }
 
 // fitLevels sets the levels, the range of the pixels and the maps of the channels.
 func (m noiseRecipe) fitLevels(stored *Constants) error {
@@ -55,15 +55,15 @@ func (m noiseRecipe) fitLevels(stored *Constants) error {
 		return advice.Keyf("data", "every number of %s is %g, want data with a range for tempering.path: noise", m.model.Data.Name, l.Low)
 	}
 	if m.model.HasImages() {
-		m.model.pixelRange = &imagefit.PixelRange{Low: l.Low, High: l.High}
+		m.noise.PixelRange = &imagefit.PixelRange{Low: l.Low, High: l.High}
 	}
 	if stored != nil && stored.channels != nil { // its levels have the range of the states
-		m.model.channels, m.model.pixelRange = stored.channels, &stored.channels.Range
+		m.noise.Channels, m.noise.PixelRange = stored.channels, &stored.channels.Range
 	} else if stored == nil && t.Transform == "auto" {
 		m.fitChannels(&l)
 	}
 	l.SigmaMin, l.SigmaMax = t.SigmaMin*(l.High-l.Low), t.SigmaMax*(l.High-l.Low)
-	m.model.levels = &l
+	m.noise.Levels = &l
 	return nil
 }
 
@@ -73,7 +73,7 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 		return fit, err
 	}
 	t := m.model.Config.Tempering
-	fit.Noise = m.model.levels
+	fit.Noise = m.noise.Levels
 	switch {
 	case t.Covariance == "" || t.Covariance == "none":
 	case stored != nil && stored.covariance != nil:
@@ -95,17 +95,17 @@ func (m noiseRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 
 // fitChannels fits the maps of the channels if the images need any, and then replaces the range of the rows in l by that of the states.
 func (m noiseRecipe) fitChannels(l *models.NoiseLevels) {
-	if m.model.channels = imagefit.FitChannels(m.model.Data, m.model.Config.Data.Dequantise == "uniform"); m.model.channels == nil {
+	if m.noise.Channels = imagefit.FitChannels(m.model.Data, m.model.Config.Data.Dequantise == "uniform"); m.noise.Channels == nil {
 		return
 	}
-	m.model.channels.Range = *m.model.pixelRange
+	m.noise.Channels.Range = *m.noise.PixelRange
 	l.Low, l.High = subset.RangeAmong(m.model.Data, m.rangeRows(), func(rows []float64) []float64 {
 		states := slices.Clone(rows)
-		toStates(m.model, states)
+		toStates(*m.noise, states)
 		return states
 	})
 	m.model.Data.Notes = append(slices.Clip(m.model.Data.Notes), fmt.Sprintf("each channel gets its own map before noise is added: %s; tempering.transform: none turns that off",
-		strings.Join(m.model.channels.Kinds(), ", ")))
+		strings.Join(m.noise.Channels.Kinds(), ", ")))
 }
 
 // wrap gives the caller's network its noise levels. One of the model section has them already.
@@ -142,15 +142,15 @@ func (m noiseRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	if m.takesLabels() {
 		chains.PositiveLabels = m.batchLabels
 	}
-	if m.model.channels != nil {
-		chains.Data, chains.ReadData = nil, m.model.stateReader()
+	if m.noise.Channels != nil {
+		chains.Data, chains.ReadData = nil, m.noise.stateReader(m.model.Data)
 	}
 	q, err := m.repairedGaussian()
 	if err != nil {
 		return advice.Keyf("data", "%w", err)
 	}
 	for i, sd := range q.Std {
-		q.Std[i] = math.Hypot(sd, m.model.Noisy().SigmaMax)
+		q.Std[i] = math.Hypot(sd, m.noise.Network.SigmaMax)
 	}
 	m.setBase(&chains.Spec, q, stored)
 	return nil
@@ -158,7 +158,7 @@ func (m noiseRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 
 func (m noiseRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
 	err := m.plainRecipe.writeBatch(step, from, to, x, labels)
-	toStates(m.model, x[from*m.model.Data.Dim:to*m.model.Data.Dim])
+	toStates(*m.noise, x[from*m.model.Data.Dim:to*m.model.Data.Dim])
 	return err
 }
 
@@ -168,7 +168,7 @@ func (m noiseRecipe) encoded() *Model {
 	out := *m.model
 	out.Data = m.noisyRows(m.model.Data, max(m.model.Test.N(), minTrainingRows), 0)
 	out.Test = m.noisyRows(m.model.Test, m.model.Test.N(), 1)
-	if m.model.channels != nil {
+	if m.noise.Channels != nil {
 		out.logDets = map[*datasets.Dataset][]float64{out.Data: m.logDetsAt(out.Data), out.Test: m.logDetsAt(out.Test)}
 	}
 	return &out
@@ -176,7 +176,7 @@ func (m noiseRecipe) encoded() *Model {
 
 func (m noiseRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
 	m.plainRecipe.describe(to, ladder)
-	to.Ladder, to.Channels = &ladder, m.model.channels
+	to.Ladder, to.Channels = &ladder, m.noise.Channels
 }
 
 // noisyRows returns at most n evenly spaced rows as states with the noise of the target rung; each stream has other noise.
@@ -187,17 +187,17 @@ func (m noiseRecipe) noisyRows(d *datasets.Dataset, n int, stream uint32) *datas
 	rows, z := subset.Evenly(d, min(n, max(1, subset.MaxNumbers/d.Dim))), rng.New(m.model.Config.Seed, rng.DataNoise, math.MaxUint32, stream)
 	out := &datasets.Dataset{Name: d.Name, Dim: d.Dim, Shape: d.Shape, Affine: d.Affine, Rows: slices.Clone(rows), Blocks: d.Blocks.Evenly(len(rows) / d.Dim)}
 	if m.model.logDets[d] == nil { // otherwise they are states already
-		toStates(m.model, out.Rows)
+		toStates(*m.noise, out.Rows)
 	}
 	for i, v := range out.Rows {
-		out.Rows[i] = v + m.model.levels.SigmaMin*z.Normal()
+		out.Rows[i] = v + m.noise.Levels.SigmaMin*z.Normal()
 	}
 	return out
 }
 
 // takesLabels reports whether the model is an energy with the label as an input.
 func (m noiseRecipe) takesLabels() bool {
-	_, labelled := m.model.Noisy().NoiseConditional.(spectral.Labelled)
+	_, labelled := m.noise.Network.NoiseConditional.(spectral.Labelled)
 	return labelled && m.model.Classes > 0
 }
 
@@ -224,7 +224,7 @@ func (m noiseRecipe) rangeRows() []int {
 }
 
 // RepairRow replaces the hot pixels of a row of Data or Test in place, as the training does.
-func (m *Model) RepairRow(row []float64) { imagefit.RepairPixels(m.pixelRange, row) }
+func (n NoisePath) RepairRow(row []float64) { imagefit.RepairPixels(n.PixelRange, row) }
 
 // fitRange returns the lowest and the highest number of the training rows. For images it leaves out hot pixels, with a note.
 func (m noiseRecipe) fitRange() (low, high float64) {
@@ -250,8 +250,8 @@ func (m noiseRecipe) inFile(v float64) []float64 {
 // repairedGaussian returns the Gaussian of the training rows, without the means and deviations that only hot pixels can cause.
 func (m noiseRecipe) repairedGaussian() (models.Gaussian, error) {
 	q, err := m.model.gaussian(1)
-	r := m.model.pixelRange
-	if err != nil || r == nil || m.model.channels != nil { // states have no hot pixels
+	r := m.noise.PixelRange
+	if err != nil || r == nil || m.noise.Channels != nil { // states have no hot pixels
 		return q, err
 	}
 	imagefit.RepairPixels(r, q.Mean)
@@ -270,7 +270,19 @@ func (m noiseRecipe) fitCovariance() (*spectral.Covariance, error) {
 		if _, _, _, ok := m.model.Data.Picture(); !ok {
 			return nil, fmt.Errorf("rows of %d numbers, want images, or full", m.model.Data.Dim)
 		}
-		shape = m.model.SeparableShape()
+		shape = SeparableShape(m.model.Data)
 	}
-	return spectral.Fit(m.model.Data.N(), shape, m.model.stateReader())
+	return spectral.Fit(m.model.Data.N(), shape, m.noise.stateReader(m.model.Data))
+}
+
+// SeparableShape returns the shape of the separable covariance of the rows of d; that of a full one unless they are images.
+func SeparableShape(d *datasets.Dataset) spectral.Shape {
+	channels, height, width, ok := d.Picture()
+	switch {
+	case !ok:
+		return spectral.Full(d.Dim)
+	case slices.Equal(d.Shape, []int{height, width, channels}): // an MLP reads the rows as the file has them
+		return spectral.Shape{Rows: height, Columns: width * channels}
+	}
+	return spectral.Separable(channels, height, width)
 }

@@ -33,16 +33,19 @@ func isEnergyOfStates(n models.Network) bool {
 	return energy && !conditional
 }
 
-// Around says what was added around the user's network to put it on noise levels; "" if nothing was.
-func (m *Model) Around() string {
-	inner := innerOf(m.Network)
+// DescribeAround says what was added around the user's network to put it on noise levels; "" if nothing was.
+func (n NoisePath) DescribeAround() string {
+	if n.Network == nil {
+		return ""
+	}
+	inner := innerOf(n.Network)
 	if inner == nil {
 		return ""
 	}
-	own, l := models.NumParams(inner), m.levels
+	own, l := models.NumParams(inner), n.Levels
 	return fmt.Sprintf("the network (%d weights) corrects the Gaussian of the data at noise levels from %.3g to %.3g, and sees that Gaussian's standardised "+
 		"estimate of the clean row; %d added weights adapt its input, its gain, the Gaussian and a potential of single numbers to the level; "+
-		"tempering.path: linear trains it as a plain energy", own, l.SigmaMin, l.SigmaMax, models.NumParams(m.Network)-own)
+		"tempering.path: linear trains it as a plain energy", own, l.SigmaMin, l.SigmaMax, models.NumParams(n.Network)-own)
 }
 
 // aroundFormula is the energy of such a model, for the metadata of its files.

@@ -61,18 +61,18 @@ func TestAnEnergyOfStatesStartsAsTheGaussianOfTheImages(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer b.Close()
-	row, axes := m.Data.Row(0), m.Covariance()
-	got, _, err := engine.AtPoints(t.Context(), b, m.Noisy(), backend.To32(models.InitParams(m.Network, 0)), row, false)
+	row, axes := m.Data.Row(0), m.Noise.Covariance()
+	got, _, err := engine.AtPoints(t.Context(), b, m.Noise.Network, backend.To32(models.InitParams(m.Network, 0)), row, false)
 	if err != nil {
 		t.Fatal(err)
 	}
 	want := 0.0
 	for k, c := range axes.Project(row) {
-		variance := axes.Variances[k] + m.Levels().SigmaMin*m.Levels().SigmaMin
+		variance := axes.Variances[k] + m.Noise.Levels.SigmaMin*m.Noise.Levels.SigmaMin
 		want += (c*c/variance + math.Log(2*math.Pi*variance)) / 2
 	}
-	if math.Abs(got[0]-want) > 1e-3 || m.Base != nil || m.Around() == "" {
-		t.Errorf("energy %g with the base %v and the note %q, want %g without a base", got[0], m.Base, m.Around(), want)
+	if math.Abs(got[0]-want) > 1e-3 || m.Base != nil || m.Noise.DescribeAround() == "" {
+		t.Errorf("energy %g with the base %v and the note %q, want %g without a base", got[0], m.Base, m.Noise.DescribeAround(), want)
 	}
 }
 

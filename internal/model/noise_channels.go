@@ -11,57 +11,57 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
-// Channels returns the maps from the rows of Data to the states of the chains under tempering.transform; nil if the states are the rows.
-func (m *Model) Channels() *imagefit.ChannelMaps { return m.channels }
-
 // mappedChannels is the encoding of tempering.transform: auto, which maps each channel of an image by a monotone function. Noise levels,
 // the covariance and the reference are those of the states.
-type mappedChannels struct{ scalingOnly }
+type mappedChannels struct {
+	scalingOnly
+	channels *imagefit.ChannelMaps
+}
 
 func (m noiseRecipe) encoding() encoding {
-	if m.model.channels == nil {
+	if m.noise.Channels == nil {
 		return m.plainRecipe.encoding()
 	}
-	return mappedChannels{scalingOnly{m.model}}
+	return mappedChannels{scalingOnly{m.model}, m.noise.Channels}
 }
 
 // toStates converts rows [n·dim] of a model on the path noise to states in place: without hot pixels, and with the maps of the channels.
-func toStates[T float32 | float64](m *Model, rows []T) {
-	imagefit.RepairPixels(m.pixelRange, rows)
-	imagefit.MapChannels(m.channels, rows)
+func toStates[T float32 | float64](n NoisePath, rows []T) {
+	imagefit.RepairPixels(n.PixelRange, rows)
+	imagefit.MapChannels(n.Channels, rows)
 }
 
-// stateReader returns a reader of the training rows as the network sees them.
-func (m *Model) stateReader() func(out []float64, i int) {
-	read := subset.Augmented(m.Data)
+// stateReader returns a reader of the rows of d as the network sees them.
+func (n NoisePath) stateReader(d *datasets.Dataset) func(out []float64, i int) {
+	read := subset.Augmented(d)
 	return func(out []float64, i int) {
 		read(out, i)
-		toStates(m, out)
+		toStates(n, out)
 	}
 }
 
 func (m mappedChannels) encodeRow(state []float64, d *datasets.Dataset, i int, _ *rng.Stream) float64 {
 	d.ReadRow(state, i)
-	return imagefit.MapChannels(m.model.channels, state)
+	return imagefit.MapChannels(m.channels, state)
 }
 
 func (m mappedChannels) decodeRows(states []float32) []float64 {
 	rows := backend.To64(states)
-	imagefit.UnmapChannels(m.model.channels, rows)
+	imagefit.UnmapChannels(m.channels, rows)
 	return rows
 }
 
 func (m mappedChannels) decodeSamples(s *Samples) {
 	for _, states := range []*[]float32{&s.X, &s.Trajectory, &s.noisy} {
 		*states = slices.Clone(*states) // the ladder keeps its own
-		imagefit.UnmapChannels(m.model.channels, *states)
+		imagefit.UnmapChannels(m.channels, *states)
 	}
 }
 
 func (m mappedChannels) encodePoints(x []float64) (states, logDets []float64) {
 	states = slices.Clone(m.model.Constants().Data.Scaled(x))
 	for row := range slices.Chunk(states, m.model.Data.Dim) {
-		logDets = append(logDets, imagefit.MapChannels(m.model.channels, row))
+		logDets = append(logDets, imagefit.MapChannels(m.channels, row))
 	}
 	return states, logDets
 }
@@ -69,7 +69,7 @@ func (m mappedChannels) encodePoints(x []float64) (states, logDets []float64) {
 func (m mappedChannels) pullBack(scores, x []float64) {
 	rows := m.model.Constants().Data.Scaled(x)
 	for j := range scores {
-		_, slope, bend := m.model.channels.Of(j).At(rows[j])
+		_, slope, bend := m.channels.Of(j).At(rows[j])
 		scores[j] = scores[j]*slope + bend
 	}
 	m.scalingOnly.pullBack(scores, x)
@@ -87,8 +87,8 @@ func (mappedChannels) scalingNote() string {
 func (m noiseRecipe) logDetsAt(d *datasets.Dataset) (logDets []float64) {
 	for i := 0; d != nil && i < d.N(); i++ {
 		row := slices.Clone(d.Row(i))
-		imagefit.UnmapChannels(m.model.channels, row)
-		logDets = append(logDets, imagefit.MapChannels(m.model.channels, row))
+		imagefit.UnmapChannels(m.noise.Channels, row)
+		logDets = append(logDets, imagefit.MapChannels(m.noise.Channels, row))
 	}
 	return logDets
 }

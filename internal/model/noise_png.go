@@ -41,7 +41,7 @@ func (m noiseRecipe) pngWriter(folder string) (func(first int, rows []float32) e
 
 // pngRange returns the numbers of the data's file that become 0 and 255. Bytes keep their values, and other data are stretched.
 func (m noiseRecipe) pngRange() imagefit.PixelRange {
-	r := imagefit.PixelRange{Low: slices.Max(m.inFile(m.model.pixelRange.Low)), High: slices.Min(m.inFile(m.model.pixelRange.High))}
+	r := imagefit.PixelRange{Low: slices.Max(m.inFile(m.noise.PixelRange.Low)), High: slices.Min(m.inFile(m.noise.PixelRange.High))}
 	const darkestBytes = 64 // data whose highest number is below it have fewer bits, or are shares of 1
 	switch {
 	case math.Round(r.Low) < 0 || r.High < darkestBytes || math.Round(r.High) > math.MaxUint8+1:

@@ -19,7 +19,7 @@ import (
 // under tempering.last_step: draw a draw around it, with the variances that the network has learnt for its swaps. The mean lacks all
 // structure that the noise hides. stream returns the random numbers for a state. Pixels are kept within the range of the data.
 func (m noiseRecipe) denoise(ctx context.Context, b *backend.Backend, compiled *engine.Programs, theta, x []float32, stream func(i int) *rng.Stream) ([]float32, error) {
-	n, dim := m.model.Noisy(), m.model.Data.Dim
+	n, dim := m.noise.Network, m.model.Data.Dim
 	var energy models.Energy = n
 	points, draws := backend.To64(x), m.sampler.DrawsLastStep()
 	if draws {
@@ -76,7 +76,7 @@ func (m noiseRecipe) sampleDenoised(ctx context.Context, b *backend.Backend, w S
 		return nil, err
 	}
 	if o.Label != nil {
-		w.Theta = m.model.Noisy().NoiseConditional.(spectral.Labelled).ForLabel(w.Theta, *o.Label)
+		w.Theta = m.noise.Network.NoiseConditional.(spectral.Labelled).ForLabel(w.Theta, *o.Label)
 	}
 	var compiled engine.Programs
 	defer compiled.Close()
@@ -138,7 +138,7 @@ func (m noiseRecipe) noisyStates(ctx context.Context, b *backend.Backend, w Snap
 // tunesRungs reports whether a ladder that samples the model takes its number of rungs from the barrier that it measures. With a covariance,
 // the barrier depends on what the network has learnt, so that the training's number is only a forecast.
 func (sm Sampler) tunesRungs() bool {
-	return sm.model.Covariance() != nil && sm.model.Config.Tempering.Ladder == "adaptive"
+	return sm.model.Noise.Covariance() != nil && sm.model.Config.Tempering.Ladder == "adaptive"
 }
 
 func (m noiseRecipe) features() drawFeatures {
@@ -162,7 +162,7 @@ func NoisyStates(s *Samples) []float32 { return s.noisy }
 
 // DrawsLastStep reports whether denoised samples are draws of the clean rows, and not their means.
 func (sm Sampler) DrawsLastStep() bool {
-	return sm.model.Config.Tempering.LastStep == "draw" && (sm.model.Covariance() != nil || sm.model.Kind() == Scales)
+	return sm.model.Config.Tempering.LastStep == "draw" && (sm.model.Noise.Covariance() != nil || sm.model.Kind() == Scales)
 }
 
 // lastStepStream is the stream of rng.Sample for these draws, by the index of a sample.

@@ -51,7 +51,7 @@ func (m *Model) plannedParts(e plan.Experiment) (parts []plan.Part) {
 	add(m.Mixture != nil, "fitting the mixture", false)
 	components, _ := m.planLargeMixture()
 	add(components > 0, fmt.Sprintf("fitting the large mixture of up to %d components", components), false)
-	add(m.Covariance() != nil, "fitting the covariance", false)
+	add(m.Noise.Covariance() != nil, "fitting the covariance", false)
 	add(true, "batches", false)
 	add(cfg.Loss.Paired(), "couplings", false)
 	add(chains, "chains", chainsOnGPU)

@@ -38,7 +38,7 @@ func (m *Model) PredictTime(ctx context.Context, opts backend.Options, of *plan.
 // timeSteps returns the seconds of a step, divided into its scans and the rest. On the path noise, the chains start at step contrastFrom.
 func (m *Model) timeSteps(ctx context.Context, b *backend.Backend, contrastFrom int) (learning, scans float64, err error) {
 	with := *m
-	if m.Noisy() != nil {
+	if m.Noise.Network != nil {
 		with.chains.Spec.Loss.ContrastFrom = &contrastFrom
 	}
 	l, err := with.Learner(b)

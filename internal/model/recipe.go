@@ -71,9 +71,9 @@ func (m *Model) recipe() recipe {
 	case Table:
 		return tableRecipe{plain, m.Table()}
 	case Noise:
-		return noiseRecipe{plain}
+		return noiseRecipe{plain, &m.Noise}
 	case Scales:
-		return scalesRecipe{noiseRecipe{plain}}
+		return scalesRecipe{noiseRecipe{plain, &m.Noise}}
 	case Discrete:
 		return discreteRecipe{plain, m.Discrete()}
 	case Flow:

@@ -42,7 +42,7 @@ func (sm Sampler) sampleFromPoints(ctx context.Context, b *backend.Backend, w Sn
 	}
 	if last, denoises := sm.model.recipe().(denoiser); denoises {
 		o.Raw = o.Raw || isDescent(sm.model.Config.Sampler) // A minimum has no noise to remove.
-		s, err = noiseRecipe{newPlainRecipe(sm.model)}.sampleDenoised(ctx, b, w, o, startedDenoiser{last, sm})
+		s, err = noiseRecipe{newPlainRecipe(sm.model), &sm.model.Noise}.sampleDenoised(ctx, b, w, o, startedDenoiser{last, sm})
 	} else {
 		s, err = sm.runFromStarts(ctx, b, w, o)
 	}
@@ -171,7 +171,7 @@ func (sm Sampler) configureSingleRung(w Snapshot, o DrawOptions) (s samplers.Con
 	}
 	factor := 1.0
 	if sm.model.Kind() == Noise { // Its step sizes are in units of the variance of the noise.
-		factor = sm.model.levels.SigmaMin * sm.model.levels.SigmaMin
+		factor = sm.model.Noise.Levels.SigmaMin * sm.model.Noise.Levels.SigmaMin
 	} else if isGiven {
 		return s, burn, nil
 	}

@@ -10,7 +10,6 @@ import (
 	"gonum.org/v1/gonum/mat"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
-	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
@@ -81,8 +80,8 @@ func (m scalesRecipe) fit(stored *Constants) (fit models.Fit, err error) {
 	}
 	if stored != nil { // a warm start keeps the mixture, whatever its noise was
 		m.model.Mixture = stored.Mixture
-		if q := m.model.Mixture.Scales; math.Abs(q.Noise/m.model.levels.SigmaMin-1) > 1e-9 {
-			m.model.Mixture, err = asNormalMixture(scales.New(m.model.levels.SigmaMin, q.Sets))
+		if q := m.model.Mixture.Scales; math.Abs(q.Noise/m.noise.Levels.SigmaMin-1) > 1e-9 {
+			m.model.Mixture, err = asNormalMixture(scales.New(m.noise.Levels.SigmaMin, q.Sets))
 		}
 	} else {
 		m.model.Mixture, err = m.fitMixture()
@@ -99,29 +98,17 @@ func (m scalesRecipe) fitMixture() (*models.NormalMixture, error) {
 	if d.Dim > imagefit.MaxDim {
 		return nil, fmt.Errorf("images of %d numbers, want at most %d: use data.resize, or model.kind: unet", d.Dim, imagefit.MaxDim)
 	}
-	chosen, read := d.Blocks.Spread(d.N(), MaxFittedRows), m.model.stateReader()
+	chosen, read := d.Blocks.Spread(d.N(), MaxFittedRows), m.noise.stateReader(m.model.Data)
 	rows := make([]float64, len(chosen)*d.Dim)
 	for k, i := range chosen {
 		read(rows[k*d.Dim:][:d.Dim], i)
 	}
-	q, err := imagefit.FitScales(rows, imagefit.ScaleOptions{Shape: m.model.SeparableShape(), Noise: m.model.levels.SigmaMin, Sets: *m.model.Config.Model.Components, Seed: m.model.Config.Seed,
+	q, err := imagefit.FitScales(rows, imagefit.ScaleOptions{Shape: SeparableShape(m.model.Data), Noise: m.noise.Levels.SigmaMin, Sets: *m.model.Config.Model.Components, Seed: m.model.Config.Seed,
 		Blocks: d.Blocks.Thinned(chosen)})
 	if err != nil {
 		return nil, err
 	}
 	return asNormalMixture(q)
-}
-
-// SeparableShape returns the shape of the separable covariance of the rows; that of a full one unless they are images.
-func (m *Model) SeparableShape() spectral.Shape {
-	channels, height, width, ok := m.Data.Picture()
-	switch {
-	case !ok:
-		return spectral.Full(m.Data.Dim)
-	case slices.Equal(m.Data.Shape, []int{height, width, channels}): // an MLP reads the rows as the file has them
-		return spectral.Shape{Rows: height, Columns: width * channels}
-	}
-	return spectral.Separable(channels, height, width)
 }
 
 func (m scalesRecipe) prepareRows() error {
@@ -130,18 +117,18 @@ func (m scalesRecipe) prepareRows() error {
 }
 
 func (m scalesRecipe) configure(chains *engine.TrainerConfig, stored *Constants) error {
-	if m.model.channels != nil {
-		chains.Data, chains.ReadData = nil, m.model.stateReader()
+	if m.noise.Channels != nil {
+		chains.Data, chains.ReadData = nil, m.noise.stateReader(m.model.Data)
 	}
 	q := m.model.Mixture.Moments()
 	m.setBase(&chains.Spec, q, &Constants{Base: &q})
-	chains.Spec.Mixture, chains.Spec.Loss.DataNoise = m.model.Mixture, m.model.levels.SigmaMin
+	chains.Spec.Mixture, chains.Spec.Loss.DataNoise = m.model.Mixture, m.noise.Levels.SigmaMin
 	return nil
 }
 
 func (m scalesRecipe) describe(to *ask.Model, ladder engine.SamplerConfig) {
 	m.plainRecipe.describe(to, ladder)
-	to.Channels, to.Mixture, to.Network, to.Levels = m.model.channels, m.model.Mixture, m.model.Network.(models.Energy), m.model.levels
+	to.Channels, to.Mixture, to.Network, to.Levels = m.noise.Channels, m.model.Mixture, m.model.Network.(models.Energy), m.noise.Levels
 }
 
 func (m scalesRecipe) features() drawFeatures { return drawFeatures{denoising: true} }
@@ -189,9 +176,9 @@ func (m scalesRecipe) denoise(ctx context.Context, b *backend.Backend, compiled 
 		stream = nil
 	}
 	m.model.Mixture.Scales.Denoise(images, stream)
-	floats.AddScaled(images, -m.model.levels.SigmaMin*m.model.levels.SigmaMin, gradient)
+	floats.AddScaled(images, -m.noise.Levels.SigmaMin*m.noise.Levels.SigmaMin, gradient)
 	for i, v := range images {
-		images[i] = min(max(v, m.model.levels.Low), m.model.levels.High)
+		images[i] = min(max(v, m.noise.Levels.Low), m.noise.Levels.High)
 	}
 	return backend.To32(images), nil
 }

@@ -51,7 +51,7 @@ func (r Reporter) writeReport(dir string, figures []plots.ReportFigure, sections
 	if ev.Cause != nil { // it is the first thing to read
 		d.Verdict = strings.TrimSpace(d.Verdict + " " + ev.Advice[0])
 	}
-	if around := r.Around(); around != "" {
+	if around := r.Noise.DescribeAround(); around != "" {
 		d.Answers = append(d.Answers, plots.Row{Key: "What was added around the network?", Value: "noise levels", Note: around})
 	}
 	for _, metric := range ev.Rows() {

@@ -205,7 +205,7 @@ func (m *Model) drawOptions(r SampleRequest) (o model.DrawOptions, err error) {
 	parts, step := m.run.Parts, m.run.Trainer.Step()
 	cfg := parts.Config
 	_, shortRun := parts.Sampler().ChainScans(step)
-	noise := parts.Levels() != nil
+	noise := parts.Noise.Levels != nil
 	switch {
 	case shortRun && r.Gap != 0:
 		return o, invalid(InvalidOption, "gap", "%s is a short-run model, whose samples each have their own chain of %s scans: leave it out", m.name, Option("burn"))
