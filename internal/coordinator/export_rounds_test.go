@@ -1,28 +1,14 @@
 package coordinator
 
 import (
+	"math"
 	"sync/atomic"
 
-	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
 )
 
-// WithEarlierReplicas makes the replicas of the next generations answer as those that cannot make the outer step. The replicas then get the
-// commands of a coordinator of that version.
-func (f *Fleet) WithEarlierReplicas() { f.members = earlierReplicas{f.members} }
-
-// WithUpgradedReplicas undoes WithEarlierReplicas.
-func (f *Fleet) WithUpgradedReplicas() { f.members = f.members.(earlierReplicas).members }
-
-type earlierReplicas struct{ members }
-
-func (e earlierReplicas) ask(to []string, generation uint64, cmd replica.Command, failed func()) ([]replica.Answer, []error) {
-	answers, errs := e.members.ask(to, generation, cmd, failed)
-	for i := range answers {
-		answers[i].Outer = false
-	}
-	return answers, errs
-}
+// KeepOuterStep makes the coordinator do the outer step, however large the parameters are.
+func (f *Fleet) KeepOuterStep() { f.ownedFrom = math.MaxInt }
 
 // CountBulk adds up the bytes that the Fleet pulls from replicas and offers them from now on, apart from checkpoints.
 func (f *Fleet) CountBulk() *atomic.Int64 {

@@ -1,18 +1,3 @@
-// Package coordinator leads the replicas of one training. It knows which replicas are alive, assigns the shards to them, lets all of them
-// train up to the next stop, averages the parameters of the groups, and takes cuts. After the loss of a replica it continues from the last
-// cut with the remaining ones.
-//
-//	fleet, err := coordinator.New(ctx, coordinator.Config{
-//		Server: server, Token: token, Experiment: replica.Offer{Experiment: yaml, Dir: dir}, Layout: layout, Replicas: 4, Steps: 9000, Every: []int{50},
-//	})
-//	if err != nil {
-//		return err
-//	}
-//	defer fleet.Close()
-//	err = fleet.Start()
-//	report, err := fleet.TrainStep() // an engine.Learner: the numbers are those of a training in one process
-//
-// It writes everything that must outlive its process to a [Store]: the replicated ledger, or memory if the caller stores the cuts.
 package coordinator
 
 import (
@@ -79,6 +64,7 @@ type Fleet struct {
 	warned       bool          // Config.Warns has been called
 	outer        *averaging.Outer
 	owned        ownedOuter
+	ownedFrom    int // bytes of parameters from which the replicas make the outer step
 	redone       int
 	behind       int // the step that the replicas had reached when a generation was opened
 	lost         int
@@ -90,7 +76,8 @@ var _ engine.Learner = (*Fleet)(nil)
 
 func newFleet(cfg Config, store Store, members members, now func() time.Time) *Fleet {
 	files, _ := store.(fileStore)
-	return &Fleet{cfg: cfg, store: store, files: files, members: members, now: now, cadence: cadence{every: cfg.CutEvery}, over: func() error { return nil }, moved: map[string]replica.Moved{}}
+	return &Fleet{cfg: cfg, store: store, files: files, members: members, now: now, cadence: cadence{every: cfg.CutEvery}, ownedFrom: collective.Large,
+		over: func() error { return nil }, moved: map[string]replica.Moved{}}
 }
 
 const (

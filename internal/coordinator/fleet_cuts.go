@@ -163,9 +163,7 @@ func (f *Fleet) takeCut() error {
 	}
 	groups := make([]func() (cutfiles.Source, error), f.cfg.Layout.Groups)
 	for _, a := range answers {
-		if groups[a.Group], err = f.groupFiles(a); err != nil {
-			return err
-		}
+		groups[a.Group] = f.groupFiles(a.Group)
 	}
 	t, parallel := &takenCut{seq: f.seq}, f.members.parallel()
 	gather := func() (cutfiles.Source, error) {
@@ -198,22 +196,8 @@ func (f *Fleet) takeCut() error {
 }
 
 // groupFiles returns a function that fetches the index of the cut that the lead of a group has just offered. Any goroutine may call it.
-func (f *Fleet) groupFiles(a replica.GroupAnswer) (func() (cutfiles.Source, error), error) {
-	if !a.Files { // a replica of an earlier version sends one blob, and keeps it only until the next command
-		data, err := f.fetch(a.Group)
-		if err != nil {
-			return nil, err
-		}
-		cut, err := replica.DecodeCut(data)
-		if err != nil {
-			return nil, fmt.Errorf("coordinator: %w", err)
-		}
-		return func() (cutfiles.Source, error) {
-			local, err := cutfiles.Of(*cut)
-			return local.Source(), err
-		}, nil
-	}
-	members, lead, bulk := f.members, f.leadOf(a.Group), f.bulkKey(a.Group)
+func (f *Fleet) groupFiles(group int) func() (cutfiles.Source, error) {
+	members, lead, bulk := f.members, f.leadOf(group), f.bulkKey(group)
 	lost := func(err error) error { return &brokenError{lost: []string{lead}, err: err} }
 	return func() (cutfiles.Source, error) {
 		return cutfiles.Pull(bulk, func(key transport.Key) (io.ReadCloser, error) {
@@ -223,7 +207,7 @@ func (f *Fleet) groupFiles(a replica.GroupAnswer) (func() (cutfiles.Source, erro
 			}
 			return cutfiles.Explained(content, lost), nil
 		})
-	}, nil
+	}
 }
 
 // mergeFiles is [cuts.Merge] for files that are still with the leads. It asks all leads at once, since each hashes its files first; with

@@ -1,8 +1,10 @@
 package coordinator
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"testing"
@@ -75,8 +77,10 @@ func (m *treadmill) ask(to []string, _ uint64, cmd replica.Command, _ func()) ([
 	return []replica.Answer{{Groups: []replica.GroupAnswer{answer}}}, make([]error, len(to))
 }
 
-func (m *treadmill) pull(string, transport.Key) ([]byte, error) {
-	return replica.EncodeCut(checkpoint.Cut{Step: m.step, Meta: []byte("{}")})
+// stream returns the manifest of a cut without files.
+func (m *treadmill) stream(string, transport.Key) (io.ReadCloser, error) {
+	manifest, err := checkpoint.Index{Step: m.step, Meta: []byte("{}")}.Manifest()
+	return io.NopCloser(bytes.NewReader(manifest)), err
 }
 
 func (m *treadmill) Commit(uint64, checkpoint.Cut) Commitment {
@@ -237,7 +241,7 @@ func TestStepsWithoutANewCommand(t *testing.T) {
 		{all: 4 * time.Millisecond, took: 4 * time.Millisecond, steps: 1, maxSteps: 62},
 		{all: 304 * time.Millisecond, took: 4 * time.Millisecond, steps: 1, maxSteps: 62},
 		{all: 300 * time.Millisecond, took: 200 * time.Millisecond, steps: 1, maxSteps: 1},
-		{all: 100 * time.Millisecond, steps: 5, maxSteps: 12}, // of a version that does not say how long they took
+		{all: 100 * time.Millisecond, steps: 5, maxSteps: 12}, // too short for the replica's clock
 	} {
 		f := newFleet(Config{Layout: engine.Layout{Groups: 1, Rungs: 2, Split: 1}}, nil, nil, time.Now)
 		f.took = tc.took

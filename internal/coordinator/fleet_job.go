@@ -25,7 +25,7 @@ import (
 // attachments it is about these weights only, and does not pass to later or changed cuts.
 const JobPart = "job"
 
-// ErrNoJob means that replicas or coordinators are of a version or a program that only trains.
+// ErrNoJob means that the program of the replicas only trains, or that the feature level is too low for jobs.
 var ErrNoJob = errors.New("the replicas or the coordinators cannot evaluate")
 
 // job is what the Fleet of a job has in addition.
@@ -58,7 +58,7 @@ func (f *Fleet) Job(shards int, input []byte, notice func(string)) (*Fleet, erro
 	cfg := Config{
 		Layout: engine.Layout{Placement: "ladder", Split: shards, Chains: shards, Rungs: 1, Groups: 1}, Averaging: averaging.Config{Groups: 1}.WithDefaults(),
 		Steps: math.MaxInt32, Every: []int{1}, Waits: f.cfg.Waits, Notice: notice, Cooldown: f.cfg.Cooldown,
-		Experiment: f.cfg.Experiment, Changed: f.cfg.Changed,
+		Experiment: f.cfg.Experiment,
 	}
 	j := newFleet(cfg, store, f.members, f.now)
 	j.job, j.over, j.generation = &job{training: f, input: input}, f.over, f.generation

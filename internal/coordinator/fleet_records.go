@@ -10,7 +10,6 @@ import (
 
 // passing has the records of the last Run at which the replicas did not stop, see [Config.Passes].
 type passing struct {
-	able    bool  // all replicas of the generation can pass records
 	records []int // steps after which they have cleared the statistics of the pairs
 	// facts has the answers of the groups, with only their facts, for the steps at which these change; nil if they change only at the end.
 	facts map[int][]replica.GroupAnswer
@@ -19,7 +18,7 @@ type passing struct {
 
 // keep stores the records of a Run up to step to, which began at the given time.
 func (p *passing) keep(groups []replica.GroupAnswer, records []int, to int, began time.Time) {
-	*p = passing{able: p.able, records: records}
+	*p = passing{records: records}
 	if len(records) == 0 || records[0] == to {
 		return
 	}
@@ -55,7 +54,7 @@ func (f *Fleet) nextRun(marks []int) (to int, records []int) {
 
 // passes reports whether the replicas may clear the statistics of the pairs after a step without a command.
 func (f *Fleet) passes(step int) bool {
-	return f.passing.able && f.cfg.Passes != nil && step > f.given && step < f.cfg.Steps && f.cfg.Passes(step)
+	return f.cfg.Passes != nil && step > f.given && step < f.cfg.Steps && f.cfg.Passes(step)
 }
 
 // Lag returns how long ago the replicas made the step of the last report, if they passed it, see [Config.Passes]; else 0.

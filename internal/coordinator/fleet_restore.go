@@ -10,7 +10,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/cutfiles"
-	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
 
@@ -122,7 +121,8 @@ func (f *Fleet) restore() error {
 			return err
 		}
 		maps.Copy(index.Files, published.Files)
-		if err := f.offer(replica.BulkKey(f.generation, f.seq+1, group), cutfiles.Local{Index: index, Contents: contents}); err != nil {
+		local := func() (cutfiles.Local, error) { return cutfiles.Local{Index: index, Contents: contents}, nil }
+		if err := cutfiles.Offer(f.members.giveSource, replica.BulkKey(f.generation, f.seq+1, group), len(index.Files), local); err != nil {
 			return err
 		}
 	}
@@ -130,24 +130,6 @@ func (f *Fleet) restore() error {
 	groups, err := f.all(replica.Command{Op: replica.Restore, Bulk: true, Files: true})
 	f.note(groups)
 	return err
-}
-
-// offer offers the cut of a group file by file. It also offers it as one blob, which is only made if a replica of an earlier version asks.
-func (f *Fleet) offer(bulk transport.Key, group cutfiles.Local) error {
-	if err := cutfiles.Offer(f.members.giveSource, bulk, len(group.Files), func() (cutfiles.Local, error) { return group, nil }); err != nil {
-		return err
-	}
-	return f.members.giveSource(bulk, func() (transport.Source, error) {
-		cut, err := group.Load(group.Source().Open, 1, nil)
-		if err == nil {
-			cut, err = cuts.GroupCut(cut, 0)
-		}
-		if err != nil {
-			return transport.Source{}, err
-		}
-		data, err := replica.EncodeCut(*cut)
-		return cutfiles.Blob(data), err
-	})
 }
 
 func (f *Fleet) restoreOuter() error {

@@ -19,10 +19,9 @@ import (
 // slicePulls is the number of slices of a vector that are pulled at the same time.
 const slicePulls = 16
 
-// average averages the parameters of the groups. Replicas do that among themselves if the parameters are large, unless one is of an earlier
-// version.
+// average averages the parameters of the groups. Replicas do that among themselves if the parameters are large.
 func (f *Fleet) average() error {
-	if f.owned.Count > 0 || f.owned.able && 4*len(f.outer.Theta()) >= collective.Large {
+	if f.owned.Count > 0 || 4*len(f.outer.Theta()) >= f.ownedFrom {
 		return f.averageAtOwners()
 	}
 	return f.averageHere()
@@ -40,29 +39,22 @@ func (f *Fleet) add(round *averaging.Round, a replica.GroupAnswer, v averaging.V
 	return false, err
 }
 
-// averageHere makes the outer step in the coordinator. If the contributions are many and large, the replicas add them up and pass on the
-// update, so that the coordinator receives and sends one copy of the parameters. Replicas of the earliest versions ignore that wish.
+// averageHere makes the outer step in the coordinator.
 func (f *Fleet) averageHere() error {
-	_, owners := collective.Number(f.holders)
-	params, format := len(f.outer.Theta()), f.cfg.Averaging.Format
-	count := collective.RoundSlices(params, averaging.Size(format, params), f.cfg.Layout.Groups, len(owners))
 	round := f.outer.Open(f.generation)
-	answers, err := f.all(replica.Command{Op: replica.Contribute, Slices: count, Median: round.Median()})
+	answers, err := f.all(replica.Command{Op: replica.Contribute})
 	if err != nil {
 		return err
 	}
 	var refused []int
 	for _, a := range answers {
-		var v averaging.Vector
-		if a.Measure == nil {
-			count = 0
-			data, err := f.fetch(a.Group)
-			if err != nil {
-				return err
-			}
-			if v, err = averaging.Parse(format, params, data); err != nil {
-				return fmt.Errorf("coordinator: contribution of group %d: %w", a.Group, err)
-			}
+		data, err := f.fetch(a.Group)
+		if err != nil {
+			return err
+		}
+		v, err := averaging.Parse(f.cfg.Averaging.Format, len(f.outer.Theta()), data)
+		if err != nil {
+			return fmt.Errorf("coordinator: contribution of group %d: %w", a.Group, err)
 		}
 		if poisoned, err := f.add(round, a, v); err != nil {
 			return err
@@ -70,29 +62,16 @@ func (f *Fleet) averageHere() error {
 			refused = append(refused, a.Group)
 		}
 	}
-	if count > 0 {
-		mean := make([]float32, params)
-		if err := pullSlices(f.members, f.holders, collective.Slices{Size: params, Count: count, Owners: owners}, f.bulkKey, mean); err != nil {
-			return err
-		}
-		round.SetMean(mean)
-	}
 	update, err := f.outer.Step(round)
 	if err != nil {
 		return err
 	}
-	parts := map[int][]byte{}
-	for i := range max(count, 1) {
-		from, to := engine.PartOf(len(update.Bytes()), i, max(count, 1))
-		parts[i] = update.Bytes()[from:to]
-	}
-	return f.tell(replica.Command{Op: replica.Update, Refused: refused, Slices: count}, parts)
+	return f.tell(replica.Command{Op: replica.Update, Refused: refused}, update.Bytes())
 }
 
 // ownedOuter says which replicas have the vectors of the outer step. From the first round of a generation on, they keep them slice by
 // slice, and Fleet.outer has only the number of rounds and their norms.
 type ownedOuter struct {
-	able               bool // all replicas of the generation can make the outer step
 	collective.Slices       // zero while the coordinator has the vectors
 	momentum, residual bool // the averaging has these vectors
 }

@@ -61,7 +61,7 @@ func (s *slowCards) see(now time.Time, moved map[string]replica.Moved) (warnings
 	busy := map[string]float64{}
 	for id := range s.units {
 		elapsed := moved[id].Elapsed - from[id].Elapsed
-		if from == nil || elapsed <= 0 { // replicas of earlier versions give no time
+		if from == nil || elapsed <= 0 {
 			return nil
 		}
 		busy[id] = 1 - float64(moved[id].Waited-from[id].Waited)/float64(elapsed)

@@ -12,14 +12,13 @@ const maxThetaBytes = 8 << 20
 
 // passedThetas has the parameters of steps at which the replicas did not stop, see [Fleet.KeepThetaAt].
 type passedThetas struct {
-	able   bool              // all replicas of the generation can keep them
 	wanted []int             // steps, in order
 	params int               // length of each, which limits their number in a Run
 	kept   map[int][]float32 // of the last Run, by step
 }
 
 // KeepThetaAt lets [Fleet.Theta] answer at some steps, in order, even if the Fleet is not settled there. params is the number of parameters.
-// The replicas keep a copy and go on; those of earlier versions, and of a large model, stop. It replaces the steps of an earlier call.
+// The replicas keep a copy and go on; those of a large model stop. It replaces the steps of an earlier call.
 func (f *Fleet) KeepThetaAt(steps []int, params int) {
 	f.thetas.wanted, f.thetas.params = slices.Clone(steps), max(1, params)
 }
@@ -33,7 +32,7 @@ func (p *passedThetas) after(step int) []int {
 // stops returns the wanted steps that a Run from a step cannot pass.
 func (p *passedThetas) stops(from int) []int {
 	later := p.after(from)
-	if !p.able || len(later) == 0 {
+	if len(later) == 0 {
 		return later
 	}
 	return later[min(len(later), maxThetaBytes/4/p.params):]

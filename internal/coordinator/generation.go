@@ -128,9 +128,9 @@ func (f *Fleet) open() error {
 	}
 	if f.last == nil {
 		f.at = 0
-		var theta map[int][]byte
+		var theta []byte
 		if f.weight != nil {
-			theta = map[int][]byte{0: engine.Bytes(f.weight)}
+			theta = engine.Bytes(f.weight)
 		}
 		return f.tell(replica.Command{Op: replica.Start}, theta)
 	}
@@ -155,15 +155,14 @@ func (f *Fleet) open() error {
 	return nil
 }
 
-// tell sends a command to all members, with data for some groups.
-func (f *Fleet) tell(cmd replica.Command, brings map[int][]byte) error {
-	for group, data := range brings {
-		if err := f.members.give(replica.BulkKey(f.generation, f.seq+1, group), data); err != nil {
+// tell sends a command to all members, with bulk unless that is nil.
+func (f *Fleet) tell(cmd replica.Command, bulk []byte) error {
+	if cmd.Bulk = bulk != nil; cmd.Bulk {
+		if err := f.members.give(replica.BulkKey(f.generation, f.seq+1, 0), bulk); err != nil {
 			return err
 		}
 	}
 	defer f.members.release()
-	cmd.Bulk = len(brings) > 0
 	groups, err := f.all(cmd)
 	f.note(groups)
 	return err
@@ -195,9 +194,6 @@ func (f *Fleet) send(cmd replica.Command, to []string, failed func()) ([]replica
 			}
 		}
 		f.leads = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Leads })
-		f.passing.able = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Records })
-		f.thetas.able = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Thetas })
-		f.owned.able = !slices.ContainsFunc(answers, func(a replica.Answer) bool { return !a.Outer })
 		f.processes = processesOf(to, answers)
 		f.slow = f.watchForSlowCards()
 	}

@@ -2,7 +2,6 @@ package coordinator
 
 import (
 	"bytes"
-	"cmp"
 	"compress/gzip"
 	"context"
 	"crypto/sha256"
@@ -82,15 +81,6 @@ func OpenHistory(ctx context.Context, exp ledger.Experiment, step uint64, blob f
 	}
 	h.lines = lines
 	return h, nil
-}
-
-// Adopt adds records from the time before the experiment had a history. It has no effect if there already is one.
-func (h *History) Adopt(lines []Line) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if len(h.known) == 0 && len(h.lines) == 0 {
-		h.lines = lines
-	}
 }
 
 // Write adds a record. Its step must be larger than that of the previous one.
@@ -428,50 +418,3 @@ func (j *LedgerStore) flush(generation uint64) (write func() error) {
 
 // Flush writes the current history.
 func (j *LedgerStore) Flush(generation uint64) error { return j.flush(generation)() }
-
-// Merge adds records from another source for the steps so far, and returns how many were new. If both sides have a record of a step, the
-// existing one is kept. The next write then contains the whole history.
-func (h *History) Merge(ctx context.Context, more []Line) (added int, err error) {
-	h.writing.Lock() // so that no segment is sealed during this call
-	defer h.writing.Unlock()
-	h.mu.Lock()
-	sealed, first := h.sealed, uint64(0)
-	if len(h.lines) > 0 {
-		first = h.lines[0].Step
-	}
-	inMemory := len(h.lines) > 0
-	h.mu.Unlock()
-	var all []Line
-	for _, s := range sealed {
-		if inMemory && s.First >= first {
-			continue
-		}
-		lines, err := h.read(ctx, s)
-		if err != nil {
-			return 0, err
-		}
-		all = append(all, slices.DeleteFunc(lines, func(l Line) bool { return inMemory && l.Step >= first })...)
-	}
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	all = append(all, h.lines...)
-	there := len(all)
-	last := h.from
-	if there > 0 {
-		last = max(last, all[there-1].Step)
-	}
-	for _, l := range more {
-		if l.Step <= last { // later steps will be repeated
-			all = append(all, l)
-		}
-	}
-	slices.SortStableFunc(all, func(a, b Line) int { return cmp.Compare(a.Step, b.Step) })
-	all = slices.CompactFunc(all, func(a, b Line) bool { return a.Step == b.Step })
-	if added = len(all) - there; added == 0 {
-		return 0, nil
-	}
-	// Keep dropped + len(lines) unchanged, since a historyEnd from before this call counts from there.
-	h.dropped -= len(all) - len(h.lines)
-	h.sealed, h.lines, h.fresh = nil, all, 0
-	return added, nil
-}

@@ -75,7 +75,7 @@ func newProcess(n *network, id string, incarnation uint64) *process {
 // reportSettings returns what the process says that it has built.
 func (p *process) reportSettings() uint64 {
 	if p.net.course.faults.anySettings {
-		return 0
+		return p.net.course.changes + 1
 	}
 	return p.settings
 }
@@ -250,7 +250,7 @@ func (p *process) begin(o *order) {
 			var data []byte
 			if data, t.err = g.execute(o.cmd, &t.answer); t.err == nil && data != nil {
 				bulk := replica.BulkKey(o.mesh.generation, o.cmd.Seq, g.group)
-				if t.answer.Files = o.cmd.Files && !p.net.course.earlier; t.answer.Files {
+				if o.cmd.Op == replica.Cut {
 					t.err = p.offerFiles(bulk, o.mesh, data)
 				} else {
 					p.put(bulk, o.mesh, data)

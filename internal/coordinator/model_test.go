@@ -34,7 +34,7 @@ type faults struct {
 	noHash       bool // parameters are not compared
 	retried      bool // a command that comes again is executed again
 	oldVotes     bool // a coordinator whose disk went back has a vote
-	anySettings  bool // replicas do not report which settings they have built, and are taken all the same
+	anySettings  bool // replicas report the current settings, whatever they have built
 }
 
 // trial is what a model trains.
@@ -85,7 +85,6 @@ type course struct {
 
 	changes uint64 // of the settings
 
-	earlier bool // the replicas are of a version that moves a cut as one blob
 	streams bool // the store takes cuts file by file
 
 	training bool // all replicas that are waited for have come
@@ -102,7 +101,7 @@ type outcome struct {
 // run goes through one course of events.
 func run(tr trial, seed uint64, calm bool, f faults) (out outcome) {
 	c := &course{trial: tr, faults: f, rand: rand.New(rand.NewPCG(seed, 0x6b656c76696e)), calm: calm}
-	c.earlier, c.streams = c.rand.IntN(4) == 0, c.rand.IntN(3) > 0
+	c.streams = c.rand.IntN(3) > 0
 	defer func() {
 		c.net.end()
 		out.past = c.net.past
@@ -166,7 +165,6 @@ func (c *course) attempt() (digest string, again bool, err error) {
 // withSettings returns the configuration of a leader that offers the current settings.
 func (c *course) withSettings(cfg Config) Config {
 	cfg.Experiment.Settings = c.changes + 1
-	cfg.Changed = c.changes > 0 && !c.faults.anySettings
 	return cfg
 }
 

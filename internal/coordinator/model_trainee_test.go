@@ -138,7 +138,7 @@ func (g *trainee) execute(cmd replica.Command, a *replica.GroupAnswer) ([]byte, 
 			group = g.group
 		}
 		var err error
-		if bulk := replica.BulkKey(g.mesh.generation, cmd.Seq, group); cmd.Files && !g.p.net.course.earlier {
+		if bulk := replica.BulkKey(g.mesh.generation, cmd.Seq, group); cmd.Op == replica.Restore {
 			brought, err = g.pullFiles(bulk)
 		} else {
 			brought, err = g.p.fetch(g.task, g.mesh, "", bulk)

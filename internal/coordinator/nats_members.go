@@ -54,10 +54,6 @@ type Config struct {
 	// server. 0 if there is only one server.
 	Grace time.Duration
 
-	// Changed says that a user has changed the settings of the experiment. Replicas of earlier versions are then refused, since they do not
-	// report which settings they have built.
-	Changed bool
-
 	Experiment replica.Offer // its Settings are a hash of its text, unless they are set
 	Layout     engine.Layout
 	Averaging  averaging.Config

@@ -22,15 +22,15 @@ func TestOwnersMakeTheOuterStepOfTheCoordinator(t *testing.T) {
 	for _, a := range []averaging.Config{{Every: 1, Outer: "nesterov"}, {Every: 1, Outer: "nesterov", Format: "int8"}} {
 		s := wide(engine.Layout{Placement: "ladder", Split: 1, Rungs: 2, Groups: 3}, "cold", a)
 		digests := map[string]string{}
-		for _, outerStep := range []string{"coordinator", "owners", "upgraded"} {
+		for _, outerStep := range []string{"coordinator", "owners"} {
 			t.Run(s.Averaging.Outer+" "+s.Averaging.Format+" "+outerStep, func(t *testing.T) {
 				r := newRemote(t, b)
 				for id := range 3 {
 					r.add(id, "", nil)
 				}
 				f := fleet(t, s, r.server, 3, 1)
-				if outerStep != "owners" {
-					f.WithEarlierReplicas()
+				if outerStep == "coordinator" {
+					f.KeepOuterStep()
 				}
 				if err := f.Start(); err != nil {
 					t.Fatal(err)
@@ -40,10 +40,7 @@ func TestOwnersMakeTheOuterStepOfTheCoordinator(t *testing.T) {
 					t.Fatal(err)
 				}
 				train(t, f, 3)
-				if outerStep == "upgraded" {
-					f.WithUpgradedReplicas()
-				}
-				if outerStep != "coordinator" {
+				if outerStep == "owners" {
 					f.Evict("1")
 				}
 				train(t, f, 4)

@@ -9,17 +9,16 @@ import (
 )
 
 // checkSettings returns an error unless a replica has built the experiment that is offered now. built is the [replica.Offer.Settings] that it
-// reports, and 0 from replicas of earlier versions. The error is transport.ErrStale if the replica has to build the experiment again, and
-// transport.ErrVersion if it cannot take part.
+// reports. The error is transport.ErrStale if the replica has to build the experiment again, and transport.ErrVersion if it reports none:
+// such programs also lack parts of the protocol.
 func (c Config) checkSettings(id string, built uint64) error {
-	switch {
-	case built == 0 && c.Changed:
-		return fmt.Errorf("%w: replica %s is too old to report which settings it has built, and those of the experiment were changed: upgrade the replica",
-			transport.ErrVersion, id)
-	case built != 0 && built != c.Experiment.Settings:
-		return fmt.Errorf("%w: replica %s has built other settings than those of the experiment", transport.ErrStale, id)
+	switch built {
+	case c.Experiment.Settings:
+		return nil
+	case 0:
+		return fmt.Errorf("%w: replica %s is too old for this coordinator: upgrade replica %[2]s", transport.ErrVersion, id)
 	}
-	return nil
+	return fmt.Errorf("%w: replica %s has built other settings than those of the experiment", transport.ErrStale, id)
 }
 
 // hashSettings returns a [replica.Offer.Settings] for the text of an experiment. It is never 0.

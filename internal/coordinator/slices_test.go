@@ -194,7 +194,7 @@ func TestRoundsInSlicesRefuseAContribution(t *testing.T) {
 		}
 		defer f.Close()
 		if replicas == 2 {
-			f.WithEarlierReplicas()
+			f.KeepOuterStep()
 		}
 		err = f.Start()
 		for err == nil && f.Step() < 2 {

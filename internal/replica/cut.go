@@ -18,7 +18,7 @@ import (
 const AveragingFile = cuts.AveragingFile
 
 // EncodeCut writes a cut as one sequence of bytes: the step, the number of files, the meta data, and for each file its name and content.
-// Each part has its length before it. It is the form for processes of versions that do not move cuts file by file.
+// Each part has its length before it. The ledger stores the cuts of jobs in this form, so it must not change.
 func EncodeCut(cut checkpoint.Cut) ([]byte, error) {
 	var b bytes.Buffer
 	part := func(data []byte) {

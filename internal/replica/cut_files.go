@@ -13,26 +13,22 @@ import (
 )
 
 // cut executes the command Cut for a group. Members send their part to the lead, which offers the group's cut file by file: it only copies
-// the state from the device, and hashes and sends it while the training continues. For a coordinator of an earlier version it returns the
-// whole cut instead.
-func (w *worker) cut(mesh *Mesh, cmd Command, m *member, a *GroupAnswer) ([]byte, error) {
+// the state from the device, and hashes and sends it while the training continues.
+func (w *worker) cut(mesh *Mesh, cmd Command, m *member, a *GroupAnswer) error {
 	cut, err := m.Cut()
 	switch {
 	case errors.Is(err, engine.ErrNotLead):
-		return nil, nil
+		return nil
 	case err != nil:
-		return nil, err
+		return err
 	}
 	if m.side != nil {
 		if residual := m.side.Residual(); residual != nil {
 			cut.Files[AveragingFile] = []checkpoint.Tensor{{Name: "residual", Shape: []int{len(residual)}, Data: residual}}
 		}
 	}
-	if !cmd.Files {
-		return EncodeCut(cut)
-	}
 	a.Files = true
-	return nil, cutfiles.Offer(w.blobs.PutSource, BulkKey(mesh.generation, cmd.Seq, m.group), len(cut.Files), func() (cutfiles.Local, error) { return cutfiles.Of(cut) })
+	return cutfiles.Offer(w.blobs.PutSource, BulkKey(mesh.generation, cmd.Seq, m.group), len(cut.Files), func() (cutfiles.Local, error) { return cutfiles.Of(cut) })
 }
 
 // leadOnly has the files of a cut that only the lead of a group reads, since it makes the optimizer steps and contributes to rounds.
@@ -41,18 +37,6 @@ var leadOnly = map[string]bool{"optimizer": true, "ema": true, cuts.FactsFile: t
 // pullCuts fetches what each group of this replica needs of the cut of the command Restore. Files that several groups have are pulled once.
 func (w *worker) pullCuts(mesh *Mesh, cmd Command, from transport.Token) (map[int]*checkpoint.Cut, error) {
 	out := map[int]*checkpoint.Cut{}
-	if !cmd.Files { // a coordinator of an earlier version
-		for _, m := range w.groups {
-			data, err := w.pullBulk(mesh, from, BulkKey(mesh.generation, cmd.Seq, m.group))
-			if err == nil {
-				out[m.group], err = DecodeCut(data)
-			}
-			if err != nil {
-				return nil, err
-			}
-		}
-		return out, nil
-	}
 	stream := func(key transport.Key) (io.ReadCloser, error) {
 		content, _, err := w.conn.Stream(mesh.ctx, w.bulk(from, key))
 		if err != nil {

@@ -83,9 +83,6 @@ func (l *lease) acquire(ctx, over context.Context) error {
 			grant, err := transport.DecodeGrant(answer.Payload)
 			l.token = grant.Token
 			return err
-		case errors.Is(err, transport.ErrMalformed) && l.register.Rows != "": // the coordinator has an earlier version
-			l.register.Rows = ""
-			continue
 		case errors.Is(err, transport.ErrStale):
 			return errChanged
 		case errors.Is(err, transport.ErrVersion):

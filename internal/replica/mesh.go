@@ -125,7 +125,7 @@ type Traffic struct {
 type Moved struct {
 	Kinds map[engine.Kind]Traffic
 	// Elapsed is the time for which it has had shards, and Waited the part of this in which it waited for blobs or for the next command. Both
-	// are sums over its groups. Earlier versions give no Elapsed, and count only the waits for blobs.
+	// are sums over its groups.
 	Waited  time.Duration
 	Elapsed time.Duration `cbor:",omitempty"`
 	Stale   uint64

@@ -223,7 +223,7 @@ func (p *pool) sayWhy(ctx context.Context, why error) {
 	ctx = context.WithoutCancel(ctx) // Another replica may be ending the process.
 	if bad := cardErrorOf(why); bad != nil {
 		report.Failed = p.reason(bad)
-		if p.ask.Card != "" { // the coordinators know of cards
+		if p.ask.Card != "" {
 			report.Card, report.Fault = p.ask.Card, api.CardBroken
 			if bad.Hung {
 				report.Fault = api.CardHung
@@ -233,7 +233,7 @@ func (p *pool) sayWhy(ctx context.Context, why error) {
 	ctx, cancel := runclock.WithTimeout(ctx, Lease)
 	defer cancel()
 	if err := to.Prepare(ctx, report); err != nil {
-		p.Log.Warn("the coordinators do not know why this replica ends", "error", err) // as those of an earlier version
+		p.Log.Warn("the coordinators do not know why this replica ends", "error", err)
 	}
 }
 
@@ -272,14 +272,8 @@ func (p *pool) next(ctx context.Context) (api.Assignment, error) {
 				wait = firstPause
 				continue
 			}
-		case has(err, api.Invalid) && p.ask.Card != "": // coordinators of an earlier version do not know cards
-			p.ask.Card = ""
-			continue
-		case has(err, api.Invalid) && p.ask.Reasons != nil: // nor reasons
-			p.ask.Reasons = nil
-			continue
-		case has(err, api.Invalid) && p.ask.Process != "":
-			return work, fmt.Errorf("%w: ask for work: %w; coordinators that do not know the field process take one card a process: upgrade them, or set --device", ErrConfig, err)
+		case has(err, api.Invalid) && strings.Contains(err.Error(), "unknown field"):
+			return work, fmt.Errorf("%w: ask for work: %w: the coordinators are older than this replica, upgrade them first", ErrConfig, err)
 		case has(err, api.Invalid):
 			return work, fmt.Errorf("%w: ask for work: %w", ErrConfig, err)
 		case !denied.IsZero() && runclock.Since(denied) > tokenPatience && has(err, api.Unauthorized, api.Forbidden):

@@ -34,13 +34,13 @@ const (
 	Open Op = iota + 1
 	// Start draws the initial weights and chains; with Bulk, the weights [P] float32 come from there.
 	Start
-	// Restore returns to a cut. Bulk has the cut of each group: its files, or see EncodeCut.
+	// Restore returns to a cut. Bulk has the files of each group's cut, see package cutfiles.
 	Restore
 	// Run makes training steps up to step To.
 	Run
 	// Reset clears the statistics of the pairs.
 	Reset
-	// Cut requests the cut of each group from its lead, as bulk.
+	// Cut requests the cut of each group from its lead, file by file.
 	Cut
 	// Contribute requests each group's contribution to an averaging round from its lead, as bulk.
 	Contribute
@@ -92,27 +92,25 @@ type Command struct {
 	Bulk    bool     // its blobs must be pulled from the coordinator under BulkKey
 	Refused []int    // Update
 	// Records has the steps of a Run, in order, after which the replica keeps the facts of its chains for [GroupAnswer.Recorded] and clears the
-	// statistics of the pairs, as Reset would. See [Answer.Records].
+	// statistics of the pairs, as Reset would.
 	Records []int `cbor:",omitempty"`
 	// Thetas has the steps of a Run, in order, after which the lead of group 0 keeps what Theta would answer. These parameters are its bulk,
-	// [n, P] float32, with fewer rows if the Run fails. See [Answer.Thetas].
+	// [n, P] float32, with fewer rows if the Run fails.
 	Thetas []int `cbor:",omitempty"`
-	// Files is for Cut and Restore: the coordinator can move the cut file by file. Earlier versions neither set nor read it, and move one blob.
+	// Files is always set with Cut and Restore. Only the replicas of commit e4d96bfa read it, during an upgrade.
 	Files bool `cbor:",omitempty"`
 	// Keep is the number of an earlier command whose blobs the coordinator is still pulling. Those of all others are released.
 	Keep uint64 `cbor:",omitempty"`
-	// Slices is the number of slices in which Contribute averages the contributions and Update has its bulk; 0 for whole vectors.
-	Slices int     `cbor:",omitempty"`
-	Median float64 `cbor:",omitempty"` // Contribute with Slices or Outer: see [averaging.Round.Median]
-	// Outer replaces Slices for replicas that make the outer step themselves, see [Answer.Outer]. Contribute is then the whole round with the
-	// number Round, and its bulk has the momentum and the residual of each slice. With Cut, the owners offer the state of their slices.
-	Outer int    `cbor:",omitempty"`
-	Round uint64 `cbor:",omitempty"`
-	// Processes is for Start and Restore: the [Answer.Process] of the replicas that have one, by their ids. Without it, as from earlier
-	// versions, every replica counts as a process.
+	// Outer is the number of slices in which the replicas make the outer step themselves; 0 if the coordinator makes it. Contribute is then
+	// the whole round with the number Round, and its bulk has the momentum and the residual of each slice. With Cut, the owners offer the
+	// state of their slices.
+	Outer  int     `cbor:",omitempty"`
+	Median float64 `cbor:",omitempty"` // Contribute with Outer: see [averaging.Round.Median]
+	Round  uint64  `cbor:",omitempty"`
+	// Processes is for Start and Restore: the [Answer.Process] of the replicas that have one, by their ids. Each other replica counts
+	// as a process.
 	Processes map[string]string `cbor:",omitempty"`
-	// Cooldown is for Open: the experiment's optimizer.cooldown, which the leader may have chosen after its [Offer]. Versions that do not read
-	// it refuse train.max_time.
+	// Cooldown is for Open: the experiment's optimizer.cooldown, which the leader may have chosen after its [Offer].
 	Cooldown []int `cbor:",omitempty"`
 }
 
@@ -123,17 +121,13 @@ type Answer struct {
 	Moved  Moved         // Run: traffic of the replica since it was started
 	At     int           `cbor:",omitempty"` // Open: the step that the replica had reached in the previous generation; 0 if there was none
 	Rows   string        `cbor:",omitempty"` // Open: see [Experiment]
-	Took   time.Duration `cbor:",omitempty"` // Run: how long the steps took, without the way of the command and its answer; 0 from earlier versions
+	Took   time.Duration `cbor:",omitempty"` // Run: how long the steps took, without the way of the command and its answer
 	Leads  bool          `cbor:",omitempty"` // Open: see [Job]
-	// Records answers Open: the replica reads [Command.Records]. Earlier versions must stop at every record.
-	Records bool `cbor:",omitempty"`
-	// Thetas answers Open: the replica reads [Command.Thetas]. Earlier versions must stop wherever their parameters are wanted.
-	Thetas bool `cbor:",omitempty"`
-	// Outer answers Open: the replica reads [Command.Outer]. With earlier versions the coordinator makes the outer step.
-	Outer bool `cbor:",omitempty"`
+	// Records, Thetas and Outer are always set in the answer to Open. Only the coordinators of commit e4d96bfa read them, during an upgrade.
+	Records, Thetas, Outer bool `cbor:",omitempty"`
 	// Process answers Open. It is equal for the replicas of one call of [Options.OnDevices], and "" for others.
 	Process string `cbor:",omitempty"`
-	// Settings answers Open with the [Offer.Settings] that the replica has built; 0 from earlier versions.
+	// Settings answers Open with the [Offer.Settings] that the replica has built.
 	Settings uint64 `cbor:",omitempty"`
 	// Warning answers Start and Restore with what slows the training down, since nobody may read the replica's own log.
 	Warning string `cbor:",omitempty"`
@@ -145,10 +139,10 @@ type GroupAnswer struct {
 	Reports []engine.Report // Run: one a step
 	Facts   *Facts          // Run, Start, Restore: the state of the group; nil without chains
 	Bulk    bool            // its blob must be pulled from the replica under BulkKey
-	Files   bool            `cbor:",omitempty"` // Cut: it is offered file by file instead
+	Files   bool            `cbor:",omitempty"` // always set in the answer to Cut, as [Answer.Records] is in that to Open
 	// Recorded answers Run with the facts at each of [Command.Records] before the last step, whose facts are Facts.
 	Recorded []Recorded `cbor:",omitempty"`
-	// Measure answers Contribute with Slices; the bulk then has the slices of the mean. Earlier versions send their contribution instead.
+	// Measure answers Contribute with Outer, in place of the contribution.
 	Measure *averaging.Measure `cbor:",omitempty"`
 }
 
@@ -204,8 +198,9 @@ func failureOf(err error) *Failure {
 type Offer struct {
 	Experiment []byte // YAML
 	Dir        string // folder where its relative paths start
-	// Settings is another number whenever a user changes the experiment; 0 from earlier versions. A replica sends it in the field Scan of the
-	// header when it registers and when it shares a fit, and the coordinator refuses all but the current one.
+	// Settings is another number whenever a user changes the experiment. A replica sends it in the field Scan of the header when it
+	// registers and when it shares a fit, and the coordinator refuses all but the current one. It is never 0, except from a program that is
+	// too old to work with this one.
 	Settings uint64 `cbor:",omitempty"`
 	// Files has the contents of files that the experiment names, so that only the coordinator needs the files.
 	Files map[string][]byte `cbor:",omitempty"`
@@ -214,7 +209,7 @@ type Offer struct {
 	Data func(hash, name string) (path string, err error) `cbor:"-"`
 
 	// Facts has what was fitted to the data, see [Experiment.Facts]; nil if nothing has been. With FitOnce, one replica then fits for all,
-	// to a sample of large data. With neither, as in offers of earlier versions, each fits to all rows.
+	// to a sample of large data. With neither, as for a run whose cuts have no facts, each fits to all rows.
 	Facts   []byte `cbor:",omitempty"`
 	FitOnce bool   `cbor:",omitempty"`
 	// Await waits for the facts of the replica that fits; its result is nil if this one has to after all. Await is nil for that replica.

@@ -1,17 +1,3 @@
-// Package replica is the worker of a distributed training: it holds shards of an experiment, trains them together with the replicas
-// that hold the others, and follows the commands of the coordinator. States, energies and parameters are sent directly between
-// replicas. The coordinator only gets what must be stored.
-//
-//	err := replica.Main(ctx, replica.Options{
-//		URL: "nats://coordinator:4222", Token: token, ID: "3",
-//		BuildOffer: local.ReplicatedOffer, Version: version, Log: slog.Default(),
-//	})
-//	os.Exit(replica.ExitCode(err))
-//
-// [Pool] works for several experiments in turn, as a cluster of coordinators assigns them.
-//
-// The numbers do not depend on which replica holds which shards. A replica stores nothing. If one is lost, the training returns to the last
-// cut and continues on the remaining or on other replicas.
 package replica
 
 import (
@@ -240,6 +226,9 @@ func runOffer(ctx context.Context, o Options) (err error) {
 	offer, err := offered(dial, conn, place)
 	if err != nil {
 		return failed(ErrTemporary, err)
+	}
+	if offer.Settings == 0 {
+		return fmt.Errorf("%w: the coordinator is too old for this replica: upgrade the coordinators first", ErrIncompatible)
 	}
 	build := o.BuildOffer
 	if build == nil {

@@ -2,7 +2,6 @@ package replica
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
@@ -11,15 +10,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
 )
 
-// The replicas make a round of large parameters among themselves, see round_owners.go. Otherwise it has two commands, Contribute and Update.
-// If they have no Slices, the coordinator pulls every group's contribution and every replica pulls the update. Slices are for coordinators
-// and replicas of earlier versions: slice i belongs to replica i mod R, in the order in which the R replicas first hold a shard. It averages
-// that slice of all contributions for the coordinator, and passes on that slice of the update to all other replicas.
+// The replicas make a round of large parameters among themselves, see round_owners.go. Otherwise it has two commands: with Contribute the
+// coordinator pulls every group's contribution, and with Update every replica pulls the result.
 
 // The kinds of blobs of a round in slices. Their scan is the number of the command.
 const (
 	contributionBlob = engine.AroundBlob + 1 // a slice of a group's contribution
-	updateBlob       = engine.AroundBlob + 2 // a range of the bytes of the update
+	updateBlob       = engine.AroundBlob + 2 // a slice of the update
 )
 
 // noSlice replaces the slices of a contribution that is refused, and those of the update if all are. No slice is as short.
@@ -49,12 +46,6 @@ func (n roundNetwork) Send(k collective.Key, data []byte, to []uint32) {
 
 func (n roundNetwork) Receive(ctx context.Context, k collective.Key) ([]byte, error) {
 	return n.mesh.Pull(ctx, n.key(k))
-}
-
-// roundSlices divides a vector of size elements among all replicas.
-func (m *Mesh) roundSlices(size, count int) collective.Slices {
-	_, owners := collective.Number(m.holders)
-	return collective.Slices{Size: size, Count: count, Owners: owners}
 }
 
 // roundMemory is what a member keeps from round to round within a generation.
@@ -88,30 +79,8 @@ func (m *member) contribution() (v averaging.Vector, err error) {
 	return v, nil
 }
 
-// contribute executes Contribute.
-func (w *worker) contribute(mesh *Mesh, cmd Command) (out Answer, err error) {
-	if cmd.Outer > 0 {
-		return w.average(mesh, cmd)
-	}
-	if cmd.Slices <= 0 {
-		return w.contributeWhole(mesh, cmd)
-	}
-	divided := mesh.roundSlices(w.groups[0].params, cmd.Slices)
-	if out, err = w.scatterContributions(mesh, cmd, divided); err != nil {
-		return Answer{}, err
-	}
-	return out, divided.Combine(mesh.ctx, roundNetwork{mesh, contributionBlob, cmd.Seq}, mesh.leads(), func(slice int, terms [][]byte) error {
-		from, to := divided.Range(slice)
-		mean, err := meanOf(w.exp.Averaging.Format, to-from, terms)
-		if err != nil {
-			return err
-		}
-		return w.blobs.Put(BulkKey(mesh.generation, cmd.Seq, slice), engine.Bytes(mean))
-	})
-}
-
-// contributeWhole offers the contributions of the local leads to the coordinator.
-func (w *worker) contributeWhole(mesh *Mesh, cmd Command) (out Answer, _ error) {
+// offerContributions offers the contributions of the local leads to the coordinator.
+func (w *worker) offerContributions(mesh *Mesh, cmd Command) (out Answer, _ error) {
 	for _, m := range w.groups {
 		if !m.Lead() {
 			continue
@@ -153,42 +122,6 @@ func (w *worker) scatterContributions(mesh *Mesh, cmd Command, divided collectiv
 		})
 	}
 	return out, nil
-}
-
-// meanOf returns the mean of slices of n elements of the contributions that are not refused; zeros if all are, which ends the training.
-func meanOf(format string, n int, terms [][]byte) ([]float32, error) {
-	mean, vectors, some := make([]float32, n), make([][]float32, len(terms)), false
-	for group, data := range terms {
-		if len(data) == len(noSlice) {
-			continue
-		}
-		v, err := averaging.Parse(format, n, data)
-		if err != nil {
-			return nil, fmt.Errorf("contribution of group %d: %w", group, err)
-		}
-		vectors[group], some = make([]float32, n), true
-		v.Decode(vectors[group])
-	}
-	if !some {
-		return mean, nil
-	}
-	return mean, averaging.Mean(mean, vectors, nil)
-}
-
-// updateInSlices returns the update of a round that has slices, from a coordinator and the other replicas.
-func (w *worker) updateInSlices(mesh *Mesh, from transport.Token, cmd Command) ([]byte, error) {
-	net, divided := roundNetwork{mesh, updateBlob, cmd.Seq}, mesh.roundSlices(0, cmd.Slices)
-	for i := range divided.Count {
-		if !net.Holds(divided.Owner(i)) {
-			continue
-		}
-		data, err := w.pullBulk(mesh, from, BulkKey(mesh.generation, cmd.Seq, i))
-		if err != nil {
-			return nil, err
-		}
-		divided.Publish(net, i, data, divided.Owners)
-	}
-	return divided.Gather(mesh.ctx, net, 0)
 }
 
 // update applies the parameters that resulted from an averaging round; refused has the groups whose contributions were refused.

@@ -131,7 +131,7 @@ func abandoned(dir string) bool {
 	}
 	lock := filepath.Join(dir, sharedLock)
 	marks, _ := filepath.Glob(filepath.Join(dir, markOf("*")))
-	if _, err := os.Lstat(lock); err != nil || len(marks) == 0 { // of an earlier version, or about to be locked
+	if _, err := os.Lstat(lock); err != nil || len(marks) == 0 { // it may be about to be locked
 		return time.Since(info.ModTime()) > abandonedAfter
 	}
 	held, err := files.TryLock(lock, false)

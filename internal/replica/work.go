@@ -305,7 +305,10 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 			return Answer{}, err
 		}
 	case Contribute:
-		return w.contribute(mesh, cmd)
+		if cmd.Outer > 0 {
+			return w.average(mesh, cmd)
+		}
+		return w.offerContributions(mesh, cmd)
 	}
 	do, err := w.action(mesh, cmd)
 	if err != nil {
@@ -391,14 +394,10 @@ func (w *worker) action(mesh *Mesh, cmd Command) (func(m *member, a *GroupAnswer
 		return nil, err
 	}
 	var brought []byte
-	switch {
-	case cmd.Slices > 0:
-		brought, err = w.updateInSlices(mesh, from, cmd)
-	case cmd.Bulk && cmd.Op != Restore:
-		brought, err = w.pullBulk(mesh, from, BulkKey(mesh.generation, cmd.Seq, 0))
-	}
-	if err != nil {
-		return nil, err
+	if cmd.Bulk && cmd.Op != Restore {
+		if brought, err = w.pullBulk(mesh, from, BulkKey(mesh.generation, cmd.Seq, 0)); err != nil {
+			return nil, err
+		}
 	}
 	switch cmd.Op {
 	case Start:
@@ -420,7 +419,7 @@ func (w *worker) action(mesh *Mesh, cmd Command) (func(m *member, a *GroupAnswer
 			return nil, nil
 		}, nil
 	case Cut:
-		return func(m *member, a *GroupAnswer) ([]byte, error) { return w.cut(mesh, cmd, m, a) }, nil
+		return func(m *member, a *GroupAnswer) ([]byte, error) { return nil, w.cut(mesh, cmd, m, a) }, nil
 	case Update:
 		return func(m *member, _ *GroupAnswer) ([]byte, error) {
 			return nil, m.update(w.exp.Averaging, brought, cmd.Refused)

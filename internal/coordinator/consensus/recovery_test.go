@@ -192,26 +192,32 @@ func TestRecoveryFromAnInterruptedRestore(t *testing.T) {
 	})
 }
 
-// Below restoreLevel, as in earlier versions, the leader keeps a snapshot that was never committed. It is also found after an upgrade.
+// Versions below restoreLevel restored with raft's Restore. If that was interrupted, the leader's disk has a snapshot that was never
+// committed, which is found after the upgrade.
 func TestRecoveryFromAnInterruptedRestoreOfAnOlderCluster(t *testing.T) {
-	for _, upgraded := range []bool{false, true} {
-		t.Run(fmt.Sprint("upgraded ", upgraded), func(t *testing.T) {
-			simulate(t, func(t *testing.T) {
-				c := compacting(t, restoreLevel-1)
-				name := c.interruptRestore().cfg.Name
-				if upgraded {
-					for other, cfg := range c.cfg {
-						cfg.hooks.feature = nil
-						c.cfg[other] = cfg
-						c.restart(other)
-					}
-				}
-				c.net.isolate(name, false)
-				c.restartAfter(c.nodes[name], errDiverged)
-				c.healthy("x", "after-backup", "y")
-			})
-		})
-	}
+	simulate(t, func(t *testing.T) {
+		c := compacting(t, restoreLevel-1)
+		old := c.leader()
+		var data []byte
+		meta := raft.SnapshotMeta{Version: raft.SnapshotVersionMax}
+		old.fsm.view(func(s *ledger.State) { data, meta.Index = s.Snapshot(), s.Index() })
+		meta.Size = int64(len(data))
+		c.experiment("after-backup")
+		name := old.cfg.Name
+		c.net.isolate(name, true)
+		if err := old.raft.Restore(&meta, bytes.NewReader(data), time.Minute); err == nil {
+			t.Fatal("restored without a quorum")
+		}
+		c.experiment("y")
+		for other, cfg := range c.cfg {
+			cfg.hooks.feature = nil
+			c.cfg[other] = cfg
+			c.restart(other)
+		}
+		c.net.isolate(name, false)
+		c.restartAfter(c.nodes[name], errDiverged)
+		c.healthy("x", "after-backup", "y")
+	})
 }
 
 // send hands a request to a node as if its leader had sent it, and returns whether the node has accepted it.
@@ -415,15 +421,14 @@ func TestAnUnfinishedRestoreChangesNothing(t *testing.T) {
 	}
 }
 
-func TestAnOlderClusterRefusesABackupThatItCannotFollow(t *testing.T) {
+func TestAnOlderClusterRefusesARestore(t *testing.T) {
 	simulate(t, func(t *testing.T) {
 		backup := compacting(t, newest).backup()
 		c := compacting(t, restoreLevel-1)
 		if err := c.leader().RestoreFrom(within(t), bytes.NewReader(backup), identity(c.leader())); !errors.Is(err, ledger.ErrUnsupported) {
 			t.Errorf("%v, want an ErrUnsupported", err)
 		}
-		c.restore(backupOf(t, largeState(t, 100)))
-		c.healthy("large-0")
+		c.healthy("x")
 	})
 }
 

@@ -97,14 +97,11 @@ func (n *Node) replaceState(ctx context.Context, state *ledger.State) error {
 	var level uint32
 	var nodes []ledger.Node
 	n.fsm.view(func(s *ledger.State) { level, nodes = s.Feature(), s.Nodes() })
-	install := n.installState
-	if level >= restoreLevel {
-		install = n.commitState
-		if err := adopt(state, nodes, level); err != nil {
-			return err
-		}
-	} else if state.Feature() >= restoreLevel {
-		return fmt.Errorf("%w: the backup needs feature level %d, and not all coordinators have more than %d: upgrade them", ledger.ErrUnsupported, state.Feature(), level)
+	if level < restoreLevel {
+		return fmt.Errorf("%w: it needs feature level %d, and the cluster has %d: upgrade and start all coordinators first", ledger.ErrUnsupported, restoreLevel, level)
+	}
+	if err := adopt(state, nodes, level); err != nil {
+		return err
 	}
 	state.Overtake(n.overtaking())
 	// Everything that is committed from here on is lost with the old state, so the work that depends on the leadership must stop first.
@@ -115,7 +112,7 @@ func (n *Node) replaceState(ctx context.Context, state *ledger.State) error {
 		default:
 		}
 	}()
-	return install(ctx, state)
+	return n.commitState(ctx, state)
 }
 
 // adopt gives the state of a backup the coordinators and the feature level of this cluster. With a lower level an older program could
@@ -138,22 +135,6 @@ func (n *Node) commitState(ctx context.Context, state *ledger.State) error {
 		if err := errors.Join(err, outcome.Err); err != nil {
 			return err
 		}
-	}
-	return nil
-}
-
-// installState restores a cluster that still has coordinators below restoreLevel, in the only way that they know. Raft's Restore replaces
-// the leader's state before a quorum has it. If the others continue without it, checkHistory makes this node join them again.
-func (n *Node) installState(ctx context.Context, state *ledger.State) error {
-	n.log.Warn("not all coordinators are upgraded: if the restore is interrupted, this one restarts and copies the state of the others")
-	wait := n.enough(ctx)
-	if _, limited := ctx.Deadline(); !limited { // the state must be written to a disk, which may be busy
-		wait = max(wait, time.Minute)
-	}
-	data := state.Snapshot()
-	err := n.raft.Restore(&raft.SnapshotMeta{Version: raft.SnapshotVersionMax, Index: state.Index(), Size: int64(len(data))}, bytes.NewReader(data), wait)
-	if err != nil { // possibly only an error of the entry that raft commits after it
-		return fmt.Errorf("%w: %w", ErrUncertain, err)
 	}
 	return nil
 }

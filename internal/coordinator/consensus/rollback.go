@@ -122,7 +122,7 @@ func (w *rollbackDetector) of(name string) peerMemory {
 // see remembers the status of another node, which must have compared its disk with what is remembered here before it answered: otherwise
 // this could be forgotten too. A node that has just started has applied less than before, but its log still has it.
 func (w *rollbackDetector) see(s *status) {
-	if s.Life == nil || len(s.Life.Starts) == 0 || s.Empty { // an earlier version, or a node without a state
+	if s.Life == nil || len(s.Life.Starts) == 0 || s.Empty { // a node without a state
 		return
 	}
 	w.mu.Lock()

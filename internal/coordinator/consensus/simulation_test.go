@@ -51,9 +51,9 @@ type entrySet map[string]bool
 // simulation is the only client and the operator of a cluster.
 type simulation struct {
 	*cluster
-	rng   *rand.Rand
-	seed  uint64
-	level uint32 // the feature level of the nodes
+	rng  *rand.Rand
+	seed uint64
+
 	trace []string
 
 	written      int
@@ -66,15 +66,11 @@ type simulation struct {
 }
 
 func newSimulation(c *cluster, seed uint64) *simulation {
-	s := &simulation{cluster: c, rng: rand.New(rand.NewPCG(seed, 0)), seed: seed, level: newest, acknowledged: entrySet{}, expected: []entrySet{{}}}
-	if s.oneIn(5) {
-		s.level = restoreLevel - 1
-	}
+	s := &simulation{cluster: c, rng: rand.New(rand.NewPCG(seed, 0)), seed: seed, acknowledged: entrySet{}, expected: []entrySet{{}}}
 	c.pipes.stalls = s.oneIn(2)
 	trailing := 1 + s.rng.Uint64N(3)
 	for name, cfg := range c.cfg {
 		cfg.Trailing, cfg.SegmentSize = trailing, 256 // a segment is removed as a whole
-		cfg.hooks.feature = func() uint32 { return s.level }
 		c.cfg[name] = cfg
 	}
 	return s
@@ -83,7 +79,7 @@ func newSimulation(c *cluster, seed uint64) *simulation {
 func (s *simulation) run() {
 	defer func() {
 		if s.t.Failed() {
-			s.t.Logf("KELVIN_SEED=%d, level %d: %q", s.seed, s.level, s.trace)
+			s.t.Logf("KELVIN_SEED=%d: %q", s.seed, s.trace)
 			s.describe()
 		}
 	}()
@@ -125,7 +121,7 @@ func (s *simulation) supervise() {
 		case err := <-s.nodes[name].Fatal():
 			s.note("%s ends: %v", name, err)
 			var fatal *FatalError
-			if !errors.As(err, &fatal) || fatal.Code != exitTemporary || errors.Is(err, ErrWentBack) || errors.Is(err, errDiverged) && s.level >= restoreLevel {
+			if !errors.As(err, &fatal) || fatal.Code != exitTemporary || errors.Is(err, ErrWentBack) || errors.Is(err, errDiverged) {
 				s.t.Fatal(err)
 			}
 			s.restart(name)
@@ -265,7 +261,7 @@ func (s *simulation) unsettled() error {
 		n.fsm.view(func(state *ledger.State) {
 			digests[state.Digest()], level, blobs = true, state.Feature(), state.References()
 		})
-		if level != s.level {
+		if level != newest {
 			return fmt.Errorf("%s is at feature level %d", name, level)
 		}
 		for digest := range blobs {
@@ -406,9 +402,6 @@ func (s *simulation) restoreBackup() {
 		backup, contents = backupOf(s.t, largeState(s.t, 1000)), entrySet{}
 	}
 	interrupted, after := !s.oneIn(3), time.Duration(s.rng.Int64N(int64(2*usualDelay)))
-	if s.level < restoreLevel { // this may cost the leader its state, and no cluster survives the loss of two
-		s.settle()
-	}
 	leader := s.verify() // now, since the restore would hide a loss
 	if leader == nil {
 		return

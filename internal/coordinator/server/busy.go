@@ -19,7 +19,7 @@ type busyMeter struct {
 	measured   map[string]float64       // over its last whole period
 }
 
-// shares returns the recent busy share of the replicas that hold shards, in [0, 1], by their ids. Replicas of earlier versions have none.
+// shares returns the recent busy share of the replicas that hold shards, in [0, 1], by their ids.
 func (m *busyMeter) shares(fleet *coordinator.Fleet) map[string]float64 {
 	return m.see(fleet.Generations(), fleet.Holders(), fleet.Moved())
 }

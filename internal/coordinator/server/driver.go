@@ -295,9 +295,7 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 		Warns:    func(text string) { d.remark("trouble", text) },
 		Notice:   func(text string) { d.log.Info(text) }, Log: d.log,
 	}
-	change := findLastChange(&d.exp)
-	cfg.Changed = change > 0
-	cfg.Experiment.Settings = change + 1 // unlike a hash of the text, it stays when the leader chooses the cooldown
+	cfg.Experiment.Settings = findLastChange(&d.exp) + 1 // unlike a hash of the text, it stays when the leader chooses the cooldown
 	if d.outline.sampling == nil {
 		cfg.Passes = progress.OnlyRecorded(d.outline.Config, d.outline.Steps)
 	} else if err := forSampling(&cfg, *d.outline.sampling); err != nil {

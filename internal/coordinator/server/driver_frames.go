@@ -22,7 +22,7 @@ import (
 type frames struct {
 	*driver
 	pages report.FrameStore
-	none  bool // there are no pictures: the experiment wants none, or its replicas have an earlier version
+	none  bool // there are no pictures: the experiment wants none, or one has failed
 	some  bool // at least one is stored
 }
 

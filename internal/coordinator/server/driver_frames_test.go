@@ -106,14 +106,14 @@ func TestClusterKeepsFrames(t *testing.T) {
 	}
 }
 
-// Replicas of an earlier version cannot make pictures. The training continues without them.
-func TestNoFramesFromEarlierReplicas(t *testing.T) {
+// The training continues without pictures if they fail.
+func TestAFailedPictureEndsNoTraining(t *testing.T) {
 	s := newDriven(t, withFrames)
 	one := s.start(s.lead, s.exp())
 	s.work(t.Context(), "0", func(yaml []byte, dir string) (replica.Experiment, error) {
 		exp, err := offers.Replicated(yaml, dir)
 		exp.Surface = func(engine.Learner) ([]byte, error) {
-			return nil, errors.New("nothing handles this type of message here")
+			return nil, errors.New("out of memory")
 		}
 		return exp, err
 	})

@@ -1,26 +1,18 @@
 package server
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
-	"fmt"
-	"io"
-	"io/fs"
-	"os"
-	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // This file opens and reads the metrics history of an experiment: its training records, which the ledger stores in segments. Below feature
-// level 3, each coordinator wrote them to a file on its own disk, the legacy metrics.
+// level 3, each coordinator wrote them to a file on its own disk, the legacy metrics: see earlier.go.
 
 // openHistory opens the metrics history up to a step, and attaches it to the store. If a segment cannot be read, the training continues
 // without it.
@@ -85,38 +77,6 @@ func (d *driver) earlierRecords() (records []runlog.Record) {
 
 // numRecentRecords is the number of earlier records that the diagnostics get after a change of the leader.
 const numRecentRecords = 200
-
-// readLegacyMetrics returns the legacy metrics on this coordinator's disk, up to a step. The error corrupt names the first line that cannot
-// be parsed; the lines after it are returned too. A truncated last line is not reported, since a crash may leave one.
-func (s *site) readLegacyMetrics(exp ledger.ID, step int) (lines []coordinator.Line, corrupt, err error) {
-	path := filepath.Join(s.metrics, exp.String(), runlog.MetricsFile)
-	f, err := os.Open(path)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil, nil
-	}
-	if err != nil {
-		return nil, nil, err
-	}
-	defer f.Close()
-	in := bufio.NewReader(f)
-	var parseErr error
-	for number := 1; ; number++ {
-		line, err := files.ReadLine(in)
-		if err == io.EOF {
-			return lines, corrupt, nil
-		}
-		if err != nil {
-			return nil, nil, err
-		}
-		corrupt = cmp.Or(corrupt, parseErr) // An invalid line counts once another line follows it.
-		rec, err := runlog.ParseRecord(line[:len(line)-1])
-		if err != nil {
-			parseErr = fmt.Errorf("%s: line %d: %w", path, number, err)
-		} else if rec.Step <= step {
-			lines = append(lines, coordinator.Line{Step: uint64(rec.Step), Text: rec.Line()})
-		}
-	}
-}
 
 // Metrics implements [Work].
 func (d *drivers) Metrics(id ledger.ID, from int64) (lines [][]byte, more <-chan struct{}) {
@@ -197,20 +157,4 @@ func (d *driver) metricsHistory() *coordinator.History {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.history
-}
-
-// deleteLegacyMetrics deletes the legacy metrics of deleted experiments.
-func (s *site) deleteLegacyMetrics(isDeleted func(ledger.ID) bool) error {
-	folders, err := os.ReadDir(s.metrics)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	for _, f := range folders {
-		if id, err := parseID(f.Name()); err == nil && isDeleted(id) {
-			if err := os.RemoveAll(filepath.Join(s.metrics, f.Name())); err != nil {
-				return fmt.Errorf("metrics of a deleted experiment: %w", err)
-			}
-		}
-	}
-	return nil
 }

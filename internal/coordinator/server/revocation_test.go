@@ -324,29 +324,18 @@ func TestAFollowerThatMissedARevocationDoesNotAcceptTheToken(t *testing.T) {
 }
 
 // belowAnOldLeader is a follower whose leader has no readIndexPath.
-type belowAnOldLeader struct {
-	Node
-	ready error
-}
+type belowAnOldLeader struct{ Node }
 
-func (belowAnOldLeader) Leads() bool    { return false }
-func (n belowAnOldLeader) Ready() error { return n.ready }
+func (belowAnOldLeader) Leads() bool { return false }
 
 func (belowAnOldLeader) Forward(w http.ResponseWriter, _ *http.Request) error {
 	w.WriteHeader(http.StatusNotFound)
 	return nil
 }
 
-func TestAFollowerOfAnEarlierVersionsLeaderAcceptsTokensWhileItIsReady(t *testing.T) {
-	c := start(t, nil)
-	for _, ready := range []error{nil, errDown} {
-		s, err := New(Options{Name: "b", Node: belowAnOldLeader{c.node, ready}, Work: c.work, Check: pretend, TokenFile: c.tokenFile})
-		if err != nil {
-			t.Fatal(err)
-		}
-		if err := s.checkStaleness(t.Context()); (err == nil) != (ready == nil) {
-			t.Errorf("readiness %v: %v", ready, err)
-		}
-		s.Close()
+func TestAFollowerRefusesALeaderThatIsTooOld(t *testing.T) {
+	s := &Server{node: belowAnOldLeader{}}
+	if _, err := s.askReadIndex(t.Context()); err == nil || !strings.Contains(err.Error(), "replace them together") {
+		t.Errorf("%v, want the step of the upgrade", err)
 	}
 }

@@ -99,7 +99,7 @@ func (s *Server) table() []route {
 			about: "What happened, oldest first: losses, leaders, failures requests of people, and the last checkpoints."},
 		{method: "GET", path: experiment + "/metrics", scope: read, where: onLeader, stream: true, outMedia: lines, do: (*call).followMetrics,
 			about: "Records of the training, one line each, each once, whichever coordinators have led it. The trailer Kelvin-End says that there are no more; an empty line is a sign of life.",
-			query: []parameter{{"from", "only records after this step"}, {"tail", "only the last ones, this many at most, and those that follow; a coordinator of an earlier version sends all"}, {"follow", "1: wait for more until the experiment is in a final phase"}}},
+			query: []parameter{{"from", "only records after this step"}, {"tail", "only the last ones, this many at most, and those that follow"}, {"follow", "1: wait for more until the experiment is in a final phase"}}},
 		{method: "GET", path: experiment + "/cuts", scope: read, where: byWish, out: body[api.List[api.Cut]](), do: (*call).listCuts,
 			about: "The checkpoints: those from before changes, then the last ones, each oldest first, and a refused one last."},
 		{method: "GET", path: experiment + "/cuts/{step}", scope: read, where: byWish, out: body[api.Cut](), do: (*call).getCut,

@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -124,8 +125,8 @@ func (s *Server) askReadIndex(ctx context.Context) (uint64, error) {
 		var read readIndex
 		err := json.Unmarshal(answer.body, &read)
 		return read.Index, err
-	case http.StatusNotFound: // a leader of an earlier version: until it is upgraded, it is enough that it answers and this coordinator follows
-		return 0, s.node.Ready()
+	case http.StatusNotFound:
+		return 0, errors.New("the leader is too old for this coordinator: stop all coordinators, and replace them together")
 	}
 	return 0, fmt.Errorf("the leader answers the question for its read index with status %d", answer.status)
 }

@@ -89,10 +89,7 @@ func (o *Outer) Step(r *Round) (Vector, error) {
 		return Vector{}, err
 	}
 	o.open = nil
-	update, next, m := o.enc.empty(), r.given, make([]float32, min(tile, o.n))
-	if len(next) != o.n {
-		next = make([]float32, o.n)
-	}
+	update, next, m := o.enc.empty(), make([]float32, o.n), make([]float32, min(tile, o.n))
 	for from := 0; from < o.n; from += tile { // do all steps of a tile while it is in the cache
 		m, after := m[:min(tile, o.n-from)], next[from:min(from+tile, o.n)]
 		copy(m, mean.read(m, from))

@@ -25,7 +25,7 @@ type Contribution struct {
 	Round      uint64
 	Group      int    // 0 to groups − 1
 	Vector     Vector // the result of [Group.Contribution]
-	// Measure replaces Vector if the groups have averaged their contributions themselves, see [Round.SetMean].
+	// Measure is set if the group has measured its contribution itself. A round of no elements, which only judges, then needs no Vector.
 	Measure *Measure
 	Weight  int // chains on the target rung that are not warming; read under outer: sync
 
@@ -102,7 +102,6 @@ type Round struct {
 	median             float64   // of the norms of earlier rounds; 0 = not known
 
 	arrived []*arrival // by group
-	given   []float32  // see SetMean
 }
 
 type arrival struct {
@@ -117,10 +116,6 @@ func (r *Round) Number() uint64 { return r.number }
 
 // Median is the running median of the norms of earlier rounds, which limits those of this round; 0 if too few are known.
 func (r *Round) Median() float64 { return r.median }
-
-// SetMean gives the round the [Mean] of the contributions that are not refused, [n], if these have a Measure in place of a Vector.
-// [Outer.Step] overwrites it with the new parameters, and keeps it.
-func (r *Round) SetMean(mean []float32) { r.given = mean }
 
 // Add takes a contribution and keeps its vector. The error is [ErrStale], [ErrConflict], a *[Poisoned], or says what is
 // malformed. A refused group counts as arrived: the round continues without it. The same contribution again gets the
@@ -221,8 +216,8 @@ func (r *Round) mean() (mean term, norm float64, err error) {
 		if a.fault != nil {
 			continue
 		}
-		if a.vector.n != r.n && len(r.given) != r.n {
-			return nil, 0, fmt.Errorf("averaging: round %d: group %d has sent only its measure, and the mean has %d elements, want %d", r.number, g, len(r.given), r.n)
+		if a.vector.n != r.n {
+			return nil, 0, fmt.Errorf("averaging: round %d: group %d has sent only its measure, want %d elements", r.number, g, r.n)
 		}
 		terms[g], weights[g] = a.vector, 1
 		if r.weighted {
@@ -232,9 +227,6 @@ func (r *Round) mean() (mean term, norm float64, err error) {
 	}
 	if len(norms) == 0 {
 		return nil, 0, &NoneLeft{r.number, r.Refused()}
-	}
-	if r.given != nil {
-		return plain(r.given), median(norms), nil
 	}
 	mean, err = newMean(terms, weights)
 	return mean, median(norms), err

@@ -233,13 +233,3 @@ func Stretch(replicas int) time.Duration {
 	const forEach = 20 * time.Millisecond
 	return max(LeastStretch, time.Duration(replicas)*forEach)
 }
-
-// RoundSlices is for replicas that leave the outer step to the coordinator. It returns the number of slices in which they average the
-// contributions of some groups to a round, and pass on its update. A contribution has size elements in the given number of bytes. The
-// result is 0 if the coordinator should exchange whole vectors instead, because that is at most one copy of the parameters, or little.
-func RoundSlices(size, bytes, groups, replicas int) int {
-	if 4*size < Large || int64(max(groups, replicas))*int64(bytes) <= 4*int64(size) {
-		return 0
-	}
-	return Divide(size, make([]uint32, replicas)).Count
-}

@@ -95,7 +95,7 @@ func Join(sources ...Source) func(checkpoint.File) (io.ReadCloser, error) {
 }
 
 // manifestKey and fileKey name the blobs of a cut, whose files are numbered from 0 in the order of their names. bulk is the key of the
-// command, under which earlier versions expect the whole cut.
+// command.
 func manifestKey(bulk transport.Key) transport.Key { return fileKey(bulk, -1) }
 
 func fileKey(bulk transport.Key, file int) transport.Key {
@@ -126,13 +126,8 @@ func Offer(put func(transport.Key, func() (transport.Source, error)) error, bulk
 			return transport.Source{}, err
 		}
 		manifest, err := l.Manifest()
-		return Blob(manifest), err
+		return transport.Source{Offer: transport.Offer{Bytes: uint64(len(manifest)), Digest: sha256.Sum256(manifest)}, Content: bytes.NewReader(manifest)}, err
 	})
-}
-
-// Blob returns data as a source for a blob server.
-func Blob(data []byte) transport.Source {
-	return transport.Source{Offer: transport.Offer{Bytes: uint64(len(data)), Digest: sha256.Sum256(data)}, Content: bytes.NewReader(data)}
 }
 
 // Pull fetches the manifest of an offered cut. Its files are fetched when they are opened.

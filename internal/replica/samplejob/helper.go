@@ -71,7 +71,7 @@ func (h *helper) drop() {
 func (h *helper) TrainStep() (engine.Report, error) {
 	h.nextStep()
 	report, own := engine.Report{Step: h.step}, h.local[0]
-	if h.released { // coordinators of an earlier version go on asking it for steps
+	if h.released { // only a cluster takes the replica back; otherwise it is still asked for steps
 		return report, nil
 	}
 	h.spare(h.local[1:])

@@ -89,8 +89,8 @@ type Register struct {
 	// Platform is everything that the results depend on, bit for bit: plugin, instruction set, number of threads or GPU model. A run
 	// accepts replicas of one platform.
 	Platform string
-	// Rows identifies the data that the replica reads; "" if the experiment determines them, and for earlier versions. A run
-	// accepts replicas that read the same data.
+	// Rows identifies the data that the replica reads; "" if the experiment determines them. A run accepts replicas
+	// that read the same data.
 	Rows string
 }
 
@@ -100,7 +100,7 @@ func (g Register) Append(dst []byte) []byte {
 	dst = binary.LittleEndian.AppendUint64(dst, g.Incarnation)
 	dst = binary.LittleEndian.AppendUint32(dst, g.MaxShards)
 	dst = appendText(appendText(dst, g.Device), g.Platform)
-	if g.Rows != "" { // coordinators of earlier versions refuse unknown fields
+	if g.Rows != "" {
 		dst = appendText(dst, g.Rows)
 	}
 	return dst

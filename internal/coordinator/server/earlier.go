@@ -1,7 +1,9 @@
 package server
 
 import (
+	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,8 +18,12 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
+// This file has what only the stored data of earlier versions need.
+//
 // Before feature level 3, the metrics of an experiment were on the disks of the coordinators that had led it, each with the part of its own
 // time. Every coordinator sends its part to the leader, which adds it to the history. A file next to the records marks those that were
 // sent.
@@ -203,4 +209,52 @@ func (d *drivers) takeFormer(ctx context.Context, id ledger.ID, lines []coordina
 	store := coordinator.NewLedgerStore(lead, d.node, id, nil)
 	store.Keep(h)
 	return store.Flush(exp.Generation) // refused if a driver has started in the meantime
+}
+
+// readLegacyMetrics returns the legacy metrics on this coordinator's disk, up to a step. The error corrupt names the first line that cannot
+// be parsed; the lines after it are returned too. A truncated last line is not reported, since a crash may leave one.
+func (s *site) readLegacyMetrics(exp ledger.ID, step int) (lines []coordinator.Line, corrupt, err error) {
+	path := filepath.Join(s.metrics, exp.String(), runlog.MetricsFile)
+	f, err := os.Open(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil, nil
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	defer f.Close()
+	in := bufio.NewReader(f)
+	var parseErr error
+	for number := 1; ; number++ {
+		line, err := files.ReadLine(in)
+		if err == io.EOF {
+			return lines, corrupt, nil
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+		corrupt = cmp.Or(corrupt, parseErr) // An invalid line counts once another line follows it.
+		rec, err := runlog.ParseRecord(line[:len(line)-1])
+		if err != nil {
+			parseErr = fmt.Errorf("%s: line %d: %w", path, number, err)
+		} else if rec.Step <= step {
+			lines = append(lines, coordinator.Line{Step: uint64(rec.Step), Text: rec.Line()})
+		}
+	}
+}
+
+// deleteLegacyMetrics deletes the legacy metrics of deleted experiments.
+func (s *site) deleteLegacyMetrics(isDeleted func(ledger.ID) bool) error {
+	folders, err := os.ReadDir(s.metrics)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for _, f := range folders {
+		if id, err := parseID(f.Name()); err == nil && isDeleted(id) {
+			if err := os.RemoveAll(filepath.Join(s.metrics, f.Name())); err != nil {
+				return fmt.Errorf("metrics of a deleted experiment: %w", err)
+			}
+		}
+	}
+	return nil
 }
