@@ -13,11 +13,28 @@
 //	x, E  ← chain steps on every rung, each at its own β and step size ε    explore.Chains
 //	β, ε  ← now and then, towards equal rejection and the target acceptance   Trainer.adaptPoint
 //
-// The last column names the code, also where it is not exported: `go doc -u ./internal/engine group.exchange`. In this package trainer.go
-// decides a step on the host, step.go runs it on the devices, exchange.go moves states between them, adapt.go changes the ladder and the
-// step sizes, past.go has rungs that are earlier models, context.go conditional energies, and cut.go saves and restores everything.
+// The last column names the code, also where it is not exported: `go doc -u ./internal/engine group.exchange`. In this package
+// trainer_step.go decides a step on the host, step.go runs it on the devices, exchange.go moves states between them, adapt.go changes the
+// ladder and the step sizes, past.go has rungs that are earlier models, context.go conditional energies, and cut.go saves and restores
+// everything.
+//
+// A rung is a position on the ladder, and a column is the states of one ladder, one for each rung. A scan moves the chains of all rungs,
+// and a sweep then decides their swaps. A cut is a checkpoint.
 //
 // A group is the shards that train one model. Each shard holds some of the chains on one device, and the processes of a group reach each
 // other by a [Mesh]. A step depends only on the seed, the step's number and the state, so the bits do not depend on how the chains are
 // divided into shards, or on interruptions.
+//
+// The other packages of this floor:
+//
+//	learn       from a loss to new parameters; it has no chains
+//	explore     the steps of chains on one device; it has no loss
+//	ladder      what all drivers of parallel tempering share
+//	cuts        reads and changes checkpoints without a device
+//	averaging   averages the parameters of groups that train in parallel
+//	collective  reduces and broadcasts vectors between processes
+//	plan        estimates memory, messages and time before a training
+//
+// The floor may import internal/energy, internal/fit, the parts in pkg and the ground. It knows no experiment and reads no file of data:
+// internal/model fills a [TrainerConfig], and internal/training calls the steps.
 package engine

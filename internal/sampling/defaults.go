@@ -1,8 +1,3 @@
-// Package sampling draws from a fixed energy by parallel tempering, measures log Z, and says whether the result can be trusted. Every front
-// end fills a [Request], whose plan has the options for an energy of which nothing is known, such as a posterior.
-//
-//	o, err := sampling.Defaults(energy, 4000, nil, nil)
-//	samples, err := SampleEnergy(ctx, backend, energy, o)
 package sampling
 
 import (

@@ -1,12 +1,3 @@
-// Package training makes the steps of a training, no matter where they are computed: in this process, on replicas, or in a cluster. A
-// [Loop] makes the steps of an [engine.Learner], records them, reports problems and ends the training. Its hooks store metrics, cuts and
-// pictures, and answer requests in between.
-//
-//	loop := training.Loop{Config: cfg, Steps: 9000, Learner: learner, Hooks: training.Hooks{
-//		Record: func(rec runlog.Record, _ []progress.Trouble) error { return metrics.Write(rec) },
-//		Cut:    func() error { return save(learner) },
-//	}}
-//	err := loop.Run(ctx)
 package training
 
 import (
@@ -24,6 +15,49 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
+
+// Run makes the remaining steps: each is a call of the learner's TrainStep, after which the hooks that are due are called. It ends after the
+// last step, when train.patience or [Loop.Stop] stops the training, with an [*progress.DivergedError], or when a step or a hook returns an error.
+// It also returns that error after the last step, if the weights to deliver have diverged or collapsed, and the key accept lacks that code.
+func (l *Loop) Run(ctx context.Context) error {
+	if l.watch == nil {
+		l.Begin()
+	}
+	recorder, speed, cuts := NewRecorder(l.Config), l.newSpeedWatch(), cutTimer{last: runclock.Now()}
+	l.clock = newWorkClock(l.Config.Train.MaxTime, l.Before, l.Learner.Step())
+	if err := l.start(ctx); err != nil {
+		return err
+	}
+	if err := l.completePostponed(ctx); err != nil {
+		return err
+	}
+	for l.Learner.Step() < l.Steps && l.Stopped() == "" {
+		if err := l.prepareStep(); err != nil {
+			return err
+		}
+		report, err := l.makeStep(recorder)
+		if err != nil {
+			return err
+		}
+		l.tellSpeed(speed, report.Step)
+		if progress.Recorded(l.Config, report.Step, l.Steps) {
+			if err := l.record(ctx, recorder, report); err != nil {
+				return err
+			}
+		}
+		last, err := l.endStep(report.Step)
+		if err != nil {
+			return err
+		}
+		if err := l.saveIfDue(&cuts, last); err != nil {
+			return err
+		}
+	}
+	if l.Judged() && l.KeptStep() != l.Learner.Step() { // Validation has chosen earlier weights.
+		return nil
+	}
+	return progress.RefuseLasting(l.watch, l.Config.Accept)
+}
 
 // Loop makes the steps of one training. Hooks do not change the results.
 type Loop struct {
@@ -137,87 +171,68 @@ func (l *Loop) Stopped() string {
 	return messages.Stopped.With(fmt.Sprintf("%d checks without a better likelihood of held-out rows than at step %d", l.early.patience, l.early.lastGain()))
 }
 
-// Run makes the remaining steps: each is a call of the learner's TrainStep, after which the hooks that are due are called. It ends after the
-// last step, when train.patience or [Loop.Stop] stops the training, with an [*progress.DivergedError], or when a step or a hook returns an error.
-// It also returns that error after the last step, if the weights to deliver have diverged or collapsed, and the key accept lacks that code.
-func (l *Loop) Run(ctx context.Context) error {
-	if l.watch == nil {
-		l.Begin()
-	}
-	recorder := NewRecorder(l.Config)
-	lastCut := runclock.Now()
-	var saves runclock.Spacing
-	var pace timeLeft
-	pace.slowerFrom, pace.slower = l.Config.SlowerFrom()
-	pace.mayEndEarly = l.Config.Train.Patience > 0 && !l.Config.Train.AllSteps
-	pace.done = l.awaitsCooldown() // The user has given the time.
-	l.clock = newWorkClock(l.Config.Train.MaxTime, l.Before, l.Learner.Step())
-	var slower slowdown
-	if err := l.start(ctx); err != nil {
-		return err
-	}
-	if err := l.completePostponed(ctx); err != nil {
-		return err
-	}
-	for l.Learner.Step() < l.Steps && l.Stopped() == "" {
-		if l.Ready != nil && progress.Settled(l.Learner) {
-			if err := l.Ready(); err != nil {
-				return err
-			}
-		}
-		if l.KeepPast != nil {
-			if err := l.KeepPast(); err != nil {
-				return err
-			}
-		}
-		if err := l.beginCooldownIfDue(); err != nil {
+// prepareStep calls the hooks that come before a step.
+func (l *Loop) prepareStep() error {
+	if l.Ready != nil && progress.Settled(l.Learner) {
+		if err := l.Ready(); err != nil {
 			return err
 		}
-		start := runclock.Now()
-		report, err := l.Learner.TrainStep()
-		if err != nil {
+	}
+	if l.KeepPast != nil {
+		if err := l.KeepPast(); err != nil {
 			return err
 		}
-		hasFirstGradient := report.Step == 1 && !l.Config.Averaging.Delay || report.Step == 2 && l.Config.Averaging.Delay
-		if hasFirstGradient && report.GradNorm == 0 && !l.Config.Loss.Chains() { // chains may start at the data
-			return ErrNoGradient
-		}
-		recorder.Add(report)
-		if l.Config.Train.MaxTime > 0 {
-			l.countWork(report.Step)
-		}
-		if l.Made != nil {
-			l.Made(report, runclock.Since(start))
-		}
-		if line := pace.see(report.Step, l.Steps, runclock.Now()); line != "" {
-			l.tell(line, runlog.Note{Code: "pace", Step: report.Step, Text: line})
-		}
-		if report.Step == pace.slowerFrom {
-			slower = slowdown{}
-		}
-		last := report.Step == l.Steps // it may do more than the others, see [engine.TrainerConfig.Finish]
-		if line := slower.see(report.Step, runclock.Now()); line != "" && !last {
-			l.tell(line, runlog.Note{Code: "slower", Step: report.Step, Text: line, Warning: true})
-		}
-		if progress.Recorded(l.Config, report.Step, l.Steps) {
-			if err := l.record(ctx, recorder, report); err != nil {
-				return err
-			}
-		}
-		if last, err = l.endStep(report.Step); err != nil {
-			return err
-		}
-		if l.Cut != nil && (last || l.CutEvery > 0 && runclock.Since(lastCut) >= max(l.CutEvery, saves.Least()) && progress.Settled(l.Learner)) {
-			if err := l.save(&saves, last); err != nil {
-				return err
-			}
-			lastCut = runclock.Now()
-		}
 	}
-	if l.Judged() && l.KeptStep() != l.Learner.Step() { // Validation has chosen earlier weights.
-		return nil
+	return l.beginCooldownIfDue()
+}
+
+// makeStep lets the learner make one step, and counts it.
+func (l *Loop) makeStep(recorder *Recorder) (engine.Report, error) {
+	start := runclock.Now()
+	report, err := l.Learner.TrainStep()
+	if err != nil {
+		return report, err
 	}
-	return progress.RefuseLasting(l.watch, l.Config.Accept)
+	hasFirstGradient := report.Step == 1 && !l.Config.Averaging.Delay || report.Step == 2 && l.Config.Averaging.Delay
+	if hasFirstGradient && report.GradNorm == 0 && !l.Config.Loss.Chains() { // chains may start at the data
+		return report, ErrNoGradient
+	}
+	recorder.Add(report)
+	if l.Config.Train.MaxTime > 0 {
+		l.countWork(report.Step)
+	}
+	if l.Made != nil {
+		l.Made(report, runclock.Since(start))
+	}
+	return report, nil
+}
+
+// speedWatch times the steps, to say once how long the training will take, and to warn if they become slower.
+type speedWatch struct {
+	pace   timeLeft
+	slower slowdown
+}
+
+func (l *Loop) newSpeedWatch() *speedWatch {
+	w := &speedWatch{}
+	w.pace.slowerFrom, w.pace.slower = l.Config.SlowerFrom()
+	w.pace.mayEndEarly = l.Config.Train.Patience > 0 && !l.Config.Train.AllSteps
+	w.pace.done = l.awaitsCooldown() // The user has given the time.
+	return w
+}
+
+// tellSpeed shows the end of a step to w, and passes on what it says.
+func (l *Loop) tellSpeed(w *speedWatch, step int) {
+	if line := w.pace.see(step, l.Steps, runclock.Now()); line != "" {
+		l.tell(line, runlog.Note{Code: "pace", Step: step, Text: line})
+	}
+	if step == w.pace.slowerFrom {
+		w.slower = slowdown{}
+	}
+	last := step == l.Steps // it may do more than the others, see [engine.TrainerConfig.Finish]
+	if line := w.slower.see(step, runclock.Now()); line != "" && !last {
+		l.tell(line, runlog.Note{Code: "slower", Step: step, Text: line, Warning: true})
+	}
 }
 
 // refuseHopeless ends a training that cannot recover, unless its experiment accepts that.
@@ -241,8 +256,19 @@ func (l *Loop) endStep(step int) (last bool, err error) {
 	return last, nil
 }
 
-// save calls Cut, and says so if slow cuts begin to lengthen the interval.
-func (l *Loop) save(saves *runclock.Spacing, last bool) error {
+// cutTimer has the end of the last cut, and the least interval that the durations of cuts allow.
+type cutTimer struct {
+	last    time.Time
+	spacing runclock.Spacing
+}
+
+// saveIfDue calls Cut after the last step and when its interval has passed, and says so if slow cuts begin to lengthen that interval.
+func (l *Loop) saveIfDue(cuts *cutTimer, last bool) error {
+	saves := &cuts.spacing
+	due := l.Cut != nil && (last || l.CutEvery > 0 && runclock.Since(cuts.last) >= max(l.CutEvery, saves.Least()) && progress.Settled(l.Learner))
+	if !due {
+		return nil
+	}
 	start, longer := runclock.Now(), saves.Least() > l.CutEvery
 	if err := l.Cut(); err != nil {
 		return err
@@ -252,6 +278,7 @@ func (l *Loop) save(saves *runclock.Spacing, last bool) error {
 		l.tellAt(l.Learner.Step(), "slow_checkpoint", fmt.Sprintf("the checkpoint stopped the training for %v: checkpoints are now %v apart, not train.cut_every, %v",
 			took.Round(time.Millisecond), saves.Least().Round(time.Millisecond), l.CutEvery), false)
 	}
+	cuts.last = runclock.Now()
 	return nil
 }
 

@@ -12,9 +12,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 )
 
-// This file has the large arrays that are not trained. They are decoded once for all graphs, and are inputs of programs, see package fixed.
+// This file has the large arrays of an imported model that are not trained. They are decoded once for all graphs, and are inputs of compiled
+// programs instead of constants in them, see package fixed.
 
-// largeArray has the forms of such an array, each of which is made at its first use.
+// largeArray has such an array as it is in the file, as numbers that the import can compute with (known), and as an input for each type of
+// the device. The last two are made at their first use.
 type largeArray struct {
 	*tensor
 	known  func() *array

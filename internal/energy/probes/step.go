@@ -19,6 +19,9 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
+// This file computes the parts of a training step of an imported network at a given batch, so that they can be compared with those of
+// PyTorch or JAX. A term is a summand that the user has added to the loss, and a cotangent weighs the outputs whose gradient is taken.
+
 // The arrays of a batch of n rows. All are float64, and those that neither the network nor a term reads may be left out. The random
 // arrays of a term have the names of its inputs.
 const (

@@ -38,7 +38,7 @@ func newMap(matrix []float64, rank int) linearMap {
 	}
 }
 
-// prepareColourers returns the inverse of each Wₖ.
+// prepareColourers returns the inverse of each whitening Wₖ. Such a colourer turns standard draws into those with the shape of component k.
 func (q *Mixture) prepareColourers() []linearMap {
 	rank, maps := len(q.Columns), make([]linearMap, q.Components())
 	parallel.For(len(maps), func(k int) { maps[k] = newMap(dense.InvertLower(q.unpackWhitening(k), rank), rank) })

@@ -46,7 +46,7 @@ type Mixture struct {
 
 	// These take long to compute, and few uses need all of them.
 	distances func() *dense.Mahalanobis
-	colourers func() []linearMap
+	colourers func() []linearMap // the inverses of the whitenings
 	input     func() *fixed.Array
 }
 

@@ -11,6 +11,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
+// This file turns the states that ladders have drawn for one context into its [Result]. A marginal is the distribution of one coordinate of y.
+
 // ladderResult reads the answers for context i off its ladders.
 func (p *problem) ladderResult(row sampling.Row, i int) Result {
 	const maxCoordinates = 32 // for the ESS

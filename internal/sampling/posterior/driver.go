@@ -13,8 +13,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// Shares of Options.Time after which the phases end. The states that have arrived last are looked at after the limit.
-const searchTime, annealTime, adaptTime, lastDescentTime = 0.4, 0.55, 0.75, 1.1
+// This file has the algorithm: a run passes through its phases in steps, and is saved between two of them. The documentation of the package
+// introduces the words.
 
 // phase says what the next step of a run does.
 type phase int
@@ -28,6 +28,69 @@ const (
 	measuring // a scan or a review a step
 	finished
 )
+
+// advance makes steps until a phase is reached, and takes snapshots between them.
+func (r *run) advance(ctx context.Context, until phase) error {
+	defer func() {
+		if r.wide != nil {
+			r.wide.running.Wait()
+		}
+	}()
+	if r.Scan != nil {
+		r.Scan(r.made, r.expectedScans)
+	}
+	for r.phase < until {
+		was := r.phase
+		if err := r.step(ctx); err != nil || r.err != nil {
+			return cmp.Or(r.err, err)
+		}
+		r.steps++
+		due := runclock.Since(r.saved) > cmp.Or(r.SaveEvery, SaveInterval)
+		if r.phase != finished && (due || was != measuring) {
+			if err := r.snapshot(); err != nil {
+				return err
+			}
+		}
+		if due {
+			if err := r.flush(); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// step does the next piece of work. Its random numbers depend only on the seed and the number of the step.
+func (r *run) step(ctx context.Context) error {
+	r.z = rng.New(r.Seed, rng.Sample, 1<<32, r.steps)
+	r.ctx = ctx
+	switch r.phase {
+	case findingSupport:
+		return r.findSupport()
+	case searching:
+		if r.isImproper() || r.searchPass() {
+			r.dwindling = !r.tooManyModes && r.lightShare() > maxLight
+			r.tooManyModes = r.tooManyModes || r.dwindling
+			r.phase = annealing
+			r.WithoutGradients = r.gradientsDoNotPay()
+		}
+		return nil
+	case annealing:
+		return r.start()
+	case adapting:
+		if r.movesByValues() {
+			return r.adaptByValues()
+		}
+		return r.adapt()
+	case burningIn:
+		return r.burnIn()
+	}
+	r.ctx = context.WithoutCancel(ctx) // an interrupt ends the measurement between two scans
+	return r.measure(ctx.Err() != nil)
+}
+
+// Shares of Options.Time after which the phases end. The states that have arrived last are looked at after the limit.
+const searchTime, annealTime, adaptTime, lastDescentTime = 0.4, 0.55, 0.75, 1.1
 
 // run is the state of a call of Sample. [codec.run] must list every field that a step leaves to the next.
 type run struct {
@@ -149,66 +212,6 @@ func (r *run) reportSearch() {
 		name := [...]string{findingSupport: "support", searching: "search", annealing: "annealing"}[r.phase]
 		r.Searching(Progress{Phase: name, Passes: r.passes, Modes: modes, Gradients: r.gradients})
 	}
-}
-
-// advance makes steps until a phase is reached.
-func (r *run) advance(ctx context.Context, until phase) error {
-	defer func() {
-		if r.wide != nil {
-			r.wide.running.Wait()
-		}
-	}()
-	if r.Scan != nil {
-		r.Scan(r.made, r.expectedScans)
-	}
-	for r.phase < until {
-		was := r.phase
-		if err := r.step(ctx); err != nil || r.err != nil {
-			return cmp.Or(r.err, err)
-		}
-		r.steps++
-		due := runclock.Since(r.saved) > cmp.Or(r.SaveEvery, SaveInterval)
-		if r.phase != finished && (due || was != measuring) {
-			if err := r.snapshot(); err != nil {
-				return err
-			}
-		}
-		if due {
-			if err := r.flush(); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// step does the next piece of work. Its random numbers depend only on the seed and the number of the step.
-func (r *run) step(ctx context.Context) error {
-	r.z = rng.New(r.Seed, rng.Sample, 1<<32, r.steps)
-	r.ctx = ctx
-	switch r.phase {
-	case findingSupport:
-		return r.findSupport()
-	case searching:
-		if r.isImproper() || r.searchPass() {
-			r.dwindling = !r.tooManyModes && r.lightShare() > maxLight
-			r.tooManyModes = r.tooManyModes || r.dwindling
-			r.phase = annealing
-			r.WithoutGradients = r.gradientsDoNotPay()
-		}
-		return nil
-	case annealing:
-		return r.start()
-	case adapting:
-		if r.movesByValues() {
-			return r.adaptByValues()
-		}
-		return r.adapt()
-	case burningIn:
-		return r.burnIn()
-	}
-	r.ctx = context.WithoutCancel(ctx) // an interrupt ends the measurement between two scans
-	return r.measure(ctx.Err() != nil)
 }
 
 // findSupport finds the first places and the implicit bounds, and whether the density has an integral.

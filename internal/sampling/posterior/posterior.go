@@ -1,23 +1,3 @@
-// Package posterior samples a density exp(−E) of real numbers of which little is known, and measures log Z. It runs on the host in
-// float64, and asks only for energies and gradients of batches of points, so that nothing is compiled again when the ladder changes.
-//
-//	result, err := posterior.Sample(ctx, energy, dim, posterior.Options{Samples: 4000})
-//	fmt.Println(result.Rounds[len(result.Rounds)-1].Verdict())
-//
-// The phases:
-//
-//  1. Descents search for modes from probes (search.go, probes.go, places.go) and from scans along coordinates (lines.go)
-//     and in groups of them (groups.go), after a look at the edges of the support (support.go).
-//  2. Particles are annealed from a wide reference (anneal.go).
-//  3. A mixture is fitted to both (reference.go), and refitted to the states of ladders that lead from it to the target.
-//  4. These ladders are measured until the effective samples and the error of log Z are as requested.
-//
-// In 3 and 4 a second leg of ladders leads from the wide reference to the target (Surjanovic, Syed, Bouchard-Côté and Campbell, "Parallel
-// tempering with a variational reference", NeurIPS 2022). The legs exchange no states: a state that arrives where the mixture is thin
-// starts a descent, and a new mode starts phase 3 again.
-//
-// The phases advance in steps (driver.go), between which the state can be saved (checkpoint.go). A kernel of the user's choice runs elsewhere,
-// and gets its reference and its checks from a [Pilot].
 package posterior
 
 import (
@@ -32,6 +12,29 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
+
+// Sample draws from exp(−E) in a dimension. Without Options.Time, the result depends only on the energy and the options. If the context
+// is cancelled while the scans are measured, the result has those so far. energy may be nil with Options.NoGradients and Options.Values.
+func Sample(ctx context.Context, energy Energy, dim int, o Options) (*Result, error) {
+	if err := o.Validate(dim); err != nil {
+		return nil, err
+	}
+	if o.Resume != nil && energy != nil && storedSetting(o.Resume, blackBoxSetting[0]) == "" {
+		o.NoGradients = false
+	}
+	o.Ladders = cmp.Or(o.Ladders, o.fewerLadders(dim))
+	r := newRun(ctx, energy, dim, o)
+	if o.Resume != nil {
+		if err := r.restore(o.Resume); err != nil {
+			return nil, err
+		}
+		if r.firstVersion { // its default did not grow with the dimension
+			r.LogZError = cmp.Or(o.LogZError, LogZError)
+		}
+	}
+	err := r.advance(ctx, finished)
+	return r.result, errors.Join(err, r.flush())
+}
 
 // The defaults.
 const (
@@ -215,27 +218,4 @@ func (o Options) intervals() []interval {
 		bounds[j].hi = v
 	}
 	return bounds
-}
-
-// Sample draws from exp(−E) in a dimension. Without Options.Time, the result depends only on the energy and the options. If the context
-// is cancelled while the scans are measured, the result has those so far. energy may be nil with Options.NoGradients and Options.Values.
-func Sample(ctx context.Context, energy Energy, dim int, o Options) (*Result, error) {
-	if err := o.Validate(dim); err != nil {
-		return nil, err
-	}
-	if o.Resume != nil && energy != nil && storedSetting(o.Resume, blackBoxSetting[0]) == "" {
-		o.NoGradients = false
-	}
-	o.Ladders = cmp.Or(o.Ladders, o.fewerLadders(dim))
-	r := newRun(ctx, energy, dim, o)
-	if o.Resume != nil {
-		if err := r.restore(o.Resume); err != nil {
-			return nil, err
-		}
-		if r.firstVersion { // its default did not grow with the dimension
-			r.LogZError = cmp.Or(o.LogZError, LogZError)
-		}
-	}
-	err := r.advance(ctx, finished)
-	return r.result, errors.Join(err, r.flush())
 }

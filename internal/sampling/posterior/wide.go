@@ -8,6 +8,9 @@ import (
 	"gonum.org/v1/gonum/floats"
 )
 
+// This file looks for modes that the search has missed. Beside the ladders from the fitted reference (the fitted leg), others lead from a
+// wide reference to the target (the wide leg). States that reach the target where the fitted reference is thin (arrivals) start descents.
+
 // wideBatch is the number of scans of the fitted leg whose share of work the wide leg gets at once.
 const wideBatch = 8
 
