@@ -25,8 +25,7 @@ import (
 // error says what would be right. Package experiment tests all kinds with all examples.
 func TestEveryKindTrains(t *testing.T) {
 	testlength.Slow(t)
-	blocks.Strict.Store(true) // An operation that would run on GoMLX's Go backend is an error.
-	defer blocks.Strict.Store(false)
+	requireOwnKernels(t)
 	kinds := map[string][]string{"loss.kind": losses.KindNames(), "sampler.kind": samplers.KindNames(), "optimizer.kind": learn.OptimizerKinds}
 	for _, k := range models.Kinds() {
 		kinds["model.kind"] = append(kinds["model.kind"], k.Name)
@@ -108,4 +107,10 @@ func TestAnEnergyWithoutParametersIsNotTrained(t *testing.T) {
 	if _, err := model.Build(modeltest.Parse(t, backend.Go, modeltest.Small, "model={kind: onnx, path: "+path+"}"), nil, nil); err == nil || err.Error() != want {
 		t.Errorf("a training of it: %v, want %s", err, want)
 	}
+}
+
+// requireOwnKernels makes an operation that would run on GoMLX's Go backend an error, during a test that does not run in parallel with others.
+func requireOwnKernels(t *testing.T) {
+	blocks.Strict.Store(true)
+	t.Cleanup(func() { blocks.Strict.Store(false) })
 }

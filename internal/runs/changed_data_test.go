@@ -11,10 +11,9 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 // The numbers of the classes stay the same if one is renamed.
@@ -28,38 +27,9 @@ func TestARenamedClassIsNoticed(t *testing.T) {
 	write(t, filepath.Join(dir, "pets.csv"), text)
 	run := trainedOn(t, dir, data, plainRun, Options{})
 	write(t, filepath.Join(dir, "pets.csv"), strings.ReplaceAll(text, "cat", "cow"))
-	_, err := Train(t.Context(), fileExperiment(t, dir, data, plainRun, "train.steps=6"), Options{Out: run, Resume: true})
+	_, err := Train(t.Context(), modeltest.ParseOnFiles(t, dir, data, plainRun, "train.steps=6"), Options{Out: run, Resume: true})
 	if err == nil || !strings.Contains(err.Error(), "with other names of the classes") {
 		t.Errorf("%v, want a refusal", err)
-	}
-}
-
-// Earlier versions left out records of nulls. A model that was trained in this way still finds its rows.
-func TestARunKeepsTheRowsThatAnEarlierVersionRead(t *testing.T) {
-	t.Parallel()
-	dir, text := t.TempDir(), ""
-	for i := range 40 {
-		text += fmt.Sprintf(`{"x": %.4g, "y": %.4g}`+"\n", math.Sin(float64(i)), math.Cos(3*float64(i)))
-	}
-	file := filepath.Join(dir, "points.jsonl")
-	write(t, file, text)
-	cfg := fileExperiment(t, dir, "{dataset: jsonl, path: points.jsonl}", plainRun)
-	trained, err := model.Build(cfg, nil, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	facts, err := trained.Facts()
-	if err != nil {
-		t.Fatal(err)
-	}
-	write(t, file, `{"x": null, "y": null}`+"\n"+text)
-	if d, err := datasets.Whole(cfg.Data, 0, dir); err != nil || !strings.Contains(fmt.Sprint(d.Notes), "1 row of 41 left out") {
-		t.Errorf("%v, want a note about the record of nulls", err)
-	}
-	cfg.Data.Missing = "refuse"
-	p, err := model.BuildFrom(cfg, model.Own{}, facts, true)
-	if err != nil || p.Missing != nil || p.Changed != "" || p.RowsSeen() != facts.Data.Checksum || !strings.Contains(p.RowsNote(), "as the earlier version") {
-		t.Errorf("%v: %q, want the rows of the training and a note", err, p.RowsNote())
 	}
 }
 

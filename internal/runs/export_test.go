@@ -18,7 +18,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
-	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -404,21 +403,5 @@ func TestSetLadderRefusals(t *testing.T) {
 	}
 	if _, _, err := SetLadder(t.TempDir(), Ladder{Rungs: 3}); err == nil {
 		t.Error("a folder without a run")
-	}
-}
-
-func TestRestOfAnExperimentIsWhatItsLadderLeaves(t *testing.T) {
-	rest := func(sets ...string) string {
-		text, err := training.WithoutLadder(parse(t, "go", small, sets...))
-		if err != nil {
-			t.Fatal(err)
-		}
-		return string(text)
-	}
-	if rest("tempering.rungs=9") != rest() || rest("tempering.rungs=2", "tempering.ladder=fixed", "tempering.betas=[0, 1]") != rest() {
-		t.Error("the ladder is in it")
-	}
-	if rest("tempering.chains=32") == rest() || rest("seed=9") == rest() {
-		t.Error("what belongs to the training is not in it")
 	}
 }

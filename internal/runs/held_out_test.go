@@ -1,35 +1,19 @@
 package runs
 
 import (
-	"fmt"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
-	"gonum.org/v1/gonum/stat"
-
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
 
 const pairsData = "{dataset: csv, path: t.csv, standardise: true}"
-
-// normalLines returns the lines of a table with n rows of independent numbers.
-func normalLines(seed uint64, n, dim int) (lines []string) {
-	r := rand.New(rand.NewPCG(seed, 0))
-	for range n {
-		cells := make([]string, dim)
-		for j := range cells {
-			cells[j] = fmt.Sprintf("%.6f", r.NormFloat64())
-		}
-		lines = append(lines, strings.Join(cells, ",")+"\n")
-	}
-	return lines
-}
 
 func writeLines(t *testing.T, dir string, lines ...[]string) {
 	t.Helper()
@@ -41,47 +25,16 @@ func isWithheld(ev *evaluate.Evaluation) bool {
 	return ev.Withheld != "" && ev.NLL == nil && ev.Gap == nil && ev.MMD2 == nil && evaluate.HasLogZ(ev) && slices.Contains(ev.AdviceCodes, model.CodeLeakage)
 }
 
-func TestCopiesDoNotChangeTheMixture(t *testing.T) {
-	t.Parallel()
-	lines := normalLines(1, 150, 4)
-	meanOf := func(times int) (components int, mean float64) {
-		dir := t.TempDir()
-		writeLines(t, dir, slices.Repeat(lines, times))
-		m, err := model.Build(unevaluated(t, dir, "{dataset: csv, path: t.csv}", "model: {kind: mlp, hidden: [4], base: mixture, components: 16}"), nil, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return len(m.Mixture.Weights), stat.Mean(slices.Concat(m.Mixture.Means...), nil)
-	}
-	components, mean := meanOf(1)
-	if got, gotMean := meanOf(8); got != components || gotMean-mean > 1e-3 || mean-gotMean > 1e-3 {
-		t.Errorf("%d components around %g, want %d around %g as without the copies", got, gotMean, components, mean)
-	}
-}
-
-func TestCopiesMakeNoRules(t *testing.T) {
-	t.Parallel()
-	dir := t.TempDir()
-	writeLines(t, dir, slices.Repeat(normalLines(1, 100, 2), 8))
-	m, err := model.Build(unevaluated(t, dir, "{dataset: csv, path: t.csv}", "model: {kind: mlp, hidden: [4], base: mixture, components: 2, transform: auto, rules: [auto]}"), nil, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if set := m.Table().Rules(); set != nil && len(set.Rules) > 0 {
-		t.Errorf("rules %v among independent columns", set.Rules)
-	}
-}
-
 func TestAWarmStartIsNotTestedOnEarlierTrainingRows(t *testing.T) {
 	t.Parallel()
-	dir, lines := t.TempDir(), normalLines(1, 100, 2)
+	dir, lines := t.TempDir(), modeltest.NormalLines(1, 100, 2)
 	writeLines(t, dir, lines)
 	first := trainedOn(t, dir, pairsData, gaussianRun, Options{KeepData: true})
 	earlier, params := opened(t, first, OpenOptions{}).Parts.Data, filepath.Join(first, modelFile)
-	writeLines(t, dir, normalLines(2, 10, 2), lines)
+	writeLines(t, dir, modeltest.NormalLines(2, 10, 2), lines)
 	train := func(name string, o Options, sets ...string) *Summary {
 		o.Out = filepath.Join(dir, name)
-		summary, err := Train(t.Context(), fileExperiment(t, dir, pairsData, gaussianRun, sets...), o)
+		summary, err := Train(t.Context(), modeltest.ParseOnFiles(t, dir, pairsData, gaussianRun, sets...), o)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -123,7 +76,7 @@ func TestAWarmStartIsNotTestedOnEarlierTrainingRows(t *testing.T) {
 
 func TestAChangedFileGivesNoTestFiguresAndErasesNone(t *testing.T) {
 	t.Parallel()
-	dir, lines := t.TempDir(), normalLines(1, 100, 2)
+	dir, lines := t.TempDir(), modeltest.NormalLines(1, 100, 2)
 	writeLines(t, dir, lines)
 	run := trainedOn(t, dir, pairsData, gaussianRun, Options{})
 	path := filepath.Join(run, "evaluation.json")

@@ -13,36 +13,12 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
-
-// customers returns a table with some of the columns age, income, plan and kind, in the given order. A column may be followed by = and
-// the name that it gets.
-func customers(plans string, columns ...string) string {
-	var lines []string
-	for i := -1; i < 60; i++ {
-		x, words := float64(i), strings.Fields(plans)
-		cells := map[string]string{"age": fmt.Sprintf("%.5f", 40+5*math.Sin(x)), "income": fmt.Sprintf("%.5f", 70+9*math.Sin(x*x)),
-			"plan": words[(i+1)%len(words)], "kind": []string{"cat", "dog"}[(i+1)/7%2]}
-		var line []string
-		for _, column := range columns {
-			column, name, renamed := strings.Cut(column, "=")
-			if !renamed {
-				name = column
-			}
-			if i >= 0 {
-				name = cells[column]
-			}
-			line = append(line, name)
-		}
-		lines = append(lines, strings.Join(line, ","))
-	}
-	return strings.Join(lines, "\n") + "\n"
-}
 
 const (
 	usualPlans  = "basic plus pro"
@@ -58,7 +34,7 @@ func warningsOf(text, prefix string) string {
 func TestAResumedRunNamesHowTheDataDiffer(t *testing.T) {
 	t.Parallel()
 	const data = "{dataset: csv, path: t.csv, categories: [plan], labels: kind, standardise: true}"
-	dir, table := t.TempDir(), customers(usualPlans, "age", "income", "plan", "kind")
+	dir, table := t.TempDir(), modeltest.Customers(usualPlans, "age", "income", "plan", "kind")
 	write(t, filepath.Join(dir, "t.csv"), table)
 	run := trainedOn(t, dir, data, gaussianRun, Options{KeepData: true})
 	lines := strings.SplitAfter(table, "\n")
@@ -71,16 +47,16 @@ func TestAResumedRunNamesHowTheDataDiffer(t *testing.T) {
 		{"fewer rows", strings.Join(lines[:51], ""), "10 of 60 rows are missing"},
 		{"another label", strings.Replace(table, "cat", "dog", 2), "2 of 60 rows have another label"},
 		{"a renamed class", strings.ReplaceAll(table, "cat", "cow"), "other classes (new: cow; missing: cat)"},
-		{"other categories", customers("basic gold plus", "age", "income", "plan", "kind"), "column plan has other values (new: gold; missing: pro)"},
-		{"a removed column", customers(usualPlans, "age", "plan", "kind"), "column income is missing"},
-		{"a renamed column", customers(usualPlans, "age=years", "income", "plan", "kind"), "column years is in the place of age"},
-		{"exchanged names", customers(usualPlans, "age=income", "income=age", "plan", "kind"), "60 of 60 rows are new"},
-		{"reordered columns", customers(usualPlans, "plan", "income", "kind", "age"), "in another order than in the run"},
-		{"no labels", customers(usualPlans, "age", "income", "plan"), "cannot be read in the same way"},
+		{"other categories", modeltest.Customers("basic gold plus", "age", "income", "plan", "kind"), "column plan has other values (new: gold; missing: pro)"},
+		{"a removed column", modeltest.Customers(usualPlans, "age", "plan", "kind"), "column income is missing"},
+		{"a renamed column", modeltest.Customers(usualPlans, "age=years", "income", "plan", "kind"), "column years is in the place of age"},
+		{"exchanged names", modeltest.Customers(usualPlans, "age=income", "income=age", "plan", "kind"), "60 of 60 rows are new"},
+		{"reordered columns", modeltest.Customers(usualPlans, "plan", "income", "kind", "age"), "in another order than in the run"},
+		{"no labels", modeltest.Customers(usualPlans, "age", "income", "plan"), "cannot be read in the same way"},
 	} {
 		write(t, filepath.Join(dir, "t.csv"), tc.table)
 		var said strings.Builder
-		summary, err := Train(t.Context(), fileExperiment(t, dir, data, gaussianRun), Options{Out: run, StartOrResume: true, Progress: &said})
+		summary, err := Train(t.Context(), modeltest.ParseOnFiles(t, dir, data, gaussianRun), Options{Out: run, StartOrResume: true, Progress: &said})
 		got := warningsOf(said.String(), "resume:")
 		if err != nil {
 			got = err.Error()
@@ -100,9 +76,9 @@ func TestAResumedRunFindsItsColumnsByName(t *testing.T) {
 	t.Parallel()
 	const data = "{dataset: csv, path: t.csv, categories: [plan], standardise: true}"
 	dir := t.TempDir()
-	write(t, filepath.Join(dir, "t.csv"), customers(usualPlans, "age", "income", "plan"))
+	write(t, filepath.Join(dir, "t.csv"), modeltest.Customers(usualPlans, "age", "income", "plan"))
 	run := trainedOn(t, dir, data, gaussianRun, Options{})
-	longer := fileExperiment(t, dir, data, gaussianRun, "train.steps=6", "optimizer.lr=0.01")
+	longer := modeltest.ParseOnFiles(t, dir, data, gaussianRun, "train.steps=6", "optimizer.lr=0.01")
 	copied := filepath.Join(dir, "copy")
 	if err := os.CopyFS(copied, os.DirFS(run)); err != nil {
 		t.Fatal(err)
@@ -111,7 +87,7 @@ func TestAResumedRunFindsItsColumnsByName(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	write(t, filepath.Join(dir, "t.csv"), customers(usualPlans, "plan", "income", "age"))
+	write(t, filepath.Join(dir, "t.csv"), modeltest.Customers(usualPlans, "plan", "income", "age"))
 	got, err := Train(t.Context(), longer, Options{Out: run, Resume: true})
 	if err != nil || got.Digest != want.Digest || !slices.Contains(got.Evaluation.AdviceCodes, codeColumnOrder) {
 		t.Errorf("%+v, %v, want the digest %s and a warning", got, err, want.Digest)
@@ -121,7 +97,7 @@ func TestAResumedRunFindsItsColumnsByName(t *testing.T) {
 // unevaluated is fileExperiment without the keys of the evaluation, some of which a field refuses.
 func unevaluated(t *testing.T, dir, data, more string) *experiment.Config {
 	t.Helper()
-	return fileExperiment(t, dir, data, more, "evaluate={figures: false}")
+	return modeltest.ParseOnFiles(t, dir, data, more, "evaluate={figures: false}")
 }
 
 // warmStart builds the model of a table that begins at a run, and returns its first weights by their names, and its warnings.
@@ -149,7 +125,7 @@ func warmStart(t *testing.T, params, table, data, more string) (*model.Model, ma
 func TestAWarmStartMatchesColumnsByName(t *testing.T) {
 	t.Parallel()
 	const data = "{dataset: csv, path: t.csv, categories: [plan], standardise: true}"
-	dir, table := t.TempDir(), customers(usualPlans, "age", "income", "plan")
+	dir, table := t.TempDir(), modeltest.Customers(usualPlans, "age", "income", "plan")
 	write(t, filepath.Join(dir, "t.csv"), table)
 	run := trainedOn(t, dir, data, gaussianRun, Options{})
 	params := filepath.Join(run, modelFile)
@@ -175,11 +151,11 @@ func TestAWarmStartMatchesColumnsByName(t *testing.T) {
 		name, table, want string
 		from              []int // for each number of a row the earlier one whose weights it has; −1 for new ones
 	}{
-		{"reordered", customers(usualPlans, "plan", "income", "age"), "have the earlier order: age, income, plan", []int{0, 1, 2, 3, 4}},
-		{"other categories", customers("basic gold plus", "age", "income", "plan"), "other values (new: gold; missing: pro)", []int{0, 1, 2, -1, 3}},
-		{"removed", customers(usualPlans, "plan", "age"), "column income is missing", []int{2, 3, 4, 0}},
-		{"added", customers(usualPlans, "age", "income=rent", "income", "plan"), "column rent is new", []int{0, -1, 1, 2, 3, 4}},
-		{"renamed", customers(usualPlans, "age=years", "income", "plan"), "column years is in the place of age", []int{0, 1, 2, 3, 4}},
+		{"reordered", modeltest.Customers(usualPlans, "plan", "income", "age"), "have the earlier order: age, income, plan", []int{0, 1, 2, 3, 4}},
+		{"other categories", modeltest.Customers("basic gold plus", "age", "income", "plan"), "other values (new: gold; missing: pro)", []int{0, 1, 2, -1, 3}},
+		{"removed", modeltest.Customers(usualPlans, "plan", "age"), "column income is missing", []int{2, 3, 4, 0}},
+		{"added", modeltest.Customers(usualPlans, "age", "income=rent", "income", "plan"), "column rent is new", []int{0, -1, 1, 2, 3, 4}},
+		{"renamed", modeltest.Customers(usualPlans, "age=years", "income", "plan"), "column years is in the place of age", []int{0, 1, 2, 3, 4}},
 	} {
 		for _, file := range []string{params, unnamed} {
 			m, got, said := warmStart(t, file, tc.table, data, gaussianRun)
@@ -239,7 +215,7 @@ func TestAWarmStartMatchesLettersByName(t *testing.T) {
 func TestAWarmStartMatchesClassesByName(t *testing.T) {
 	t.Parallel()
 	const data, field = "{dataset: csv, path: t.csv, labels: kind, standardise: true}", "model: {kind: time_mlp, num_classes: 2, hidden_dim: 8, depth: 1, cond_dim: 4}\nloss: {kind: flow_matching}"
-	dir, table := t.TempDir(), customers(usualPlans, "age", "income", "kind")
+	dir, table := t.TempDir(), modeltest.Customers(usualPlans, "age", "income", "kind")
 	write(t, filepath.Join(dir, "t.csv"), table)
 	cold, err := model.Build(unevaluated(t, dir, data, field), nil, nil)
 	if err != nil {
@@ -268,39 +244,6 @@ func TestAWarmStartMatchesClassesByName(t *testing.T) {
 	}
 	if changed != 1 || !strings.Contains(said, "other classes (new: eel; missing: cat)") {
 		t.Errorf("%d tensors have changed, and %q; want the embedding, and a warning", changed, said)
-	}
-}
-
-func TestTestRowsThatAreTrainingRowsAreReported(t *testing.T) {
-	t.Parallel()
-	dir, table := t.TempDir(), customers(usualPlans, "age", "income", "plan")
-	_, rows, _ := strings.Cut(table, "\n")
-	write(t, filepath.Join(dir, "once.csv"), table)
-	write(t, filepath.Join(dir, "twice.csv"), table+rows)
-	for keys, want := range map[string]string{
-		"path: once.csv":                      "",
-		"path: twice.csv":                     "",
-		"path: twice.csv, copies: apart":      "",
-		"path: twice.csv, seed: 0":            " of 24 test rows are training rows too",
-		"path: once.csv, test_path: once.csv": "all test rows are training rows too",
-	} {
-		cfg := fileExperiment(t, dir, "{dataset: csv, categories: [plan], standardise: true, "+keys+"}", gaussianRun)
-		if cfg.Data.Seed != nil { // as a run of an earlier version
-			cfg.Data.Copies = ""
-		}
-		m, err := model.Build(cfg, nil, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		got := ""
-		for _, note := range m.Leakage() {
-			if note.Code == model.CodeLeakage && note.Level == advice.Warn {
-				got = note.String()
-			}
-		}
-		if !strings.Contains(got, want) || (got == "") != (want == "") {
-			t.Errorf("%s: %q, want %q", keys, got, want)
-		}
 	}
 }
 

@@ -14,40 +14,20 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
-
-// fileRun is a short training on rows of a file, in DATA.
-const fileRun = `
-name: rows
-seed: 3
-data: DATA
-MORE
-train: {steps: 4, batch: 8, frames: 0, cut_every: 0}
-evaluate: {samples: 12, scans: 2, measure: 2, projections: 4, figures: false}
-backend: go
-`
 
 // trainedOn trains in dir, which has the data, and returns the run's folder.
 func trainedOn(t *testing.T, dir, data, more string, opts Options) string {
 	t.Helper()
 	opts.Out = filepath.Join(dir, "run")
-	if _, err := Train(t.Context(), fileExperiment(t, dir, data, more), opts); err != nil {
+	if _, err := Train(t.Context(), modeltest.ParseOnFiles(t, dir, data, more), opts); err != nil {
 		t.Fatal(err)
 	}
 	return opts.Out
-}
-
-func fileExperiment(t *testing.T, dir, data, more string, sets ...string) *experiment.Config {
-	t.Helper()
-	c, err := experiment.Parse(filepath.Join(dir, "test.yaml"), []byte(strings.NewReplacer("DATA", data, "MORE", more).Replace(fileRun)), sets)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return c
 }
 
 func write(t *testing.T, path, text string) {
@@ -128,7 +108,7 @@ func TestARunStandsByItself(t *testing.T) {
 		t.Errorf("%v: notes %q, want that the file has changed", err, ev.Notes)
 	}
 	resume := func(sets ...string) error {
-		_, err := Train(t.Context(), fileExperiment(t, dir, "{dataset: csv, path: points.csv, standardise: true}", plainRun, append(sets, "train.steps=6")...), Options{Out: run, Resume: true})
+		_, err := Train(t.Context(), modeltest.ParseOnFiles(t, dir, "{dataset: csv, path: points.csv, standardise: true}", plainRun, append(sets, "train.steps=6")...), Options{Out: run, Resume: true})
 		return err
 	}
 	if err := resume(); err == nil || !strings.Contains(err.Error(), "the data are not those of the run") || !strings.Contains(err.Error(), "another --out") {
@@ -179,7 +159,7 @@ func TestARunKeepsItsData(t *testing.T) {
 	run := trainedOn(t, dir, "{dataset: csv, path: points.csv, validation_fraction: 0}", plainRun, Options{KeepData: true})
 	write(t, filepath.Join(dir, "points.csv"), points(7))
 	resume := func() error {
-		_, err := Train(t.Context(), fileExperiment(t, dir, "{dataset: csv, path: points.csv, validation_fraction: 0}", plainRun, "train.steps=6"), Options{Out: run, Resume: true})
+		_, err := Train(t.Context(), modeltest.ParseOnFiles(t, dir, "{dataset: csv, path: points.csv, validation_fraction: 0}", plainRun, "train.steps=6"), Options{Out: run, Resume: true})
 		return err
 	}
 	if err := resume(); err == nil || !strings.Contains(err.Error(), "40 of 40 rows are new") {

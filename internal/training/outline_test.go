@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 )
 
 // A job has the digest of the same run in a folder only if both have the same experiment.
@@ -56,5 +57,21 @@ func TestAnOutlineDrawsNoToyRows(t *testing.T) {
 	runtime.ReadMemStats(&after)
 	if allocated := after.TotalAlloc - before.TotalAlloc; err != nil || allocated > rowBytes/4 {
 		t.Errorf("%d bytes were allocated for rows of %d; error %v", allocated, rowBytes, err)
+	}
+}
+
+func TestRestOfAnExperimentIsWhatItsLadderLeaves(t *testing.T) {
+	rest := func(sets ...string) string {
+		text, err := WithoutLadder(modeltest.Parse(t, "go", modeltest.Small, sets...))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(text)
+	}
+	if rest("tempering.rungs=9") != rest() || rest("tempering.rungs=2", "tempering.ladder=fixed", "tempering.betas=[0, 1]") != rest() {
+		t.Error("the ladder is in it")
+	}
+	if rest("tempering.chains=32") == rest() || rest("seed=9") == rest() {
+		t.Error("what belongs to the training is not in it")
 	}
 }
