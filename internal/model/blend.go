@@ -171,13 +171,13 @@ func WithRows(m *Model) (*Model, error) {
 	if m.Data.N() > 0 || m.Missing != nil || m.facts == nil {
 		return m, m.Missing
 	}
-	with := &Model{facts: m.facts}
-	if err := errors.Join(with.read(m.Config, Own{}, new(m.Constants()), true), with.Missing); err != nil {
+	r := rowReader{facts: m.facts}
+	if err := errors.Join(r.read(m.Config, Own{}, new(m.Constants()), true), r.missing); err != nil {
 		return nil, err
 	}
 	out := *m
-	out.Data = with.Data
-	out.Test = with.Test
+	out.Data = r.data
+	out.Test = r.test
 	return &out, nil
 }
 

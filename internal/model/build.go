@@ -81,11 +81,13 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		cfg = cfg.ForOwnEnergy(models.NumParams(network))
 		cfg = onBaseOf(given, cfg).ForPlainEnergyOn(network.(models.Energy), o.Data)
 	}
-	m := &Model{facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, firstParams: o.params,
-		contexts: contextState{mixture: o.mixture}, knownTails: &fitonce.Memo[*tails.Tails]{}}
-	if err := m.read(cfg, o, given, rows); err != nil {
+	r := rowReader{facts: facts}
+	if err := r.read(cfg, o, given, rows); err != nil {
 		return nil, err
 	}
+	m := &Model{Data: r.data, Test: r.test, Missing: r.missing, Changed: r.changed, rowsNote: r.note, reordered: r.reordered, earlierRows: r.earlierRows,
+		facts: facts, ownRows: o.Data != nil, ownKernel: o.Kernel != nil, fitAll: o.FitAll, fitParts: o.parts, firstParams: o.params,
+		contexts: contextState{mixture: o.mixture}, knownTails: &fitonce.Memo[*tails.Tails]{}}
 	defer func() { // other errors may be its consequence
 		if err = cmp.Or(m.VerifyFiles(), err); err != nil {
 			built = nil

@@ -2,7 +2,6 @@ package model
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -106,94 +105,6 @@ func (m *Model) TrainingRows() int {
 		return m.facts.Data.Rows
 	}
 	return m.Data.N()
-}
-
-// read reads the rows of the data in the scaling of the model. A trained model has its own scaling and needs no rows, so they are only read
-// if wanted, and only used if they have the right form.
-func (m *Model) read(cfg *experiment.Config, o Own, given *Constants, wanted bool) (err error) {
-	if m.facts == nil && o.Data == nil {
-		m.earlierRows = findEarlierRows(cfg, o.params)
-	}
-	if f := m.facts; f != nil {
-		m.earlierRows = f.earlierRows
-		scaling := datasets.Affine{}
-		if !given.Data.Identity() {
-			scaling = given.Data
-		}
-		m.Data, m.Test = f.Data.Empty(scaling), f.Data.Empty(scaling)
-		given.scaleContexts(m.Data, m.Test)
-		if !wanted {
-			return nil
-		}
-		if o.Data == nil && cfg.Data.Path == "" && f.Data.Checksum != "" {
-			m.Missing = errors.New("the rows were those of a program, which alone has them")
-			return nil
-		}
-	}
-	data, test, err := m.checkedRows(cfg, o, false, given != nil)
-	if m.Changed != "" && o.Data == nil && measuresLength(cfg) {
-		if d, t, ok := m.readWithEarlierBlocks(cfg, o); ok {
-			data, test, m.Changed = d, t, ""
-		}
-	}
-	if (err != nil || m.Changed != "") && m.facts != nil && o.Data == nil && slices.Contains([]string{"csv", "xlsx", "parquet", "jsonl", "fasta"}, cfg.Data.Dataset) {
-		earlier := &Model{facts: m.facts, earlierRows: m.earlierRows}
-		if d, t, failed := earlier.checkedRows(cfg, o, true, true); failed == nil && earlier.Changed == "" {
-			data, test, err, m.Changed = d, t, nil, ""
-			how := "by the rules of text"
-			if cfg.Data.Aligned() {
-				how = "without regard to its annotations"
-			} else if cfg.Data.Dataset == "csv" {
-				how = "by other rules for separators, headers and totals"
-			}
-			m.rowsNote = fmt.Sprintf("%s is read %s, as the earlier version that trained the run did; a new run would get other rows or columns, see `coordinator data show`", d.Name, how)
-		}
-	}
-	if err != nil {
-		if m.facts == nil {
-			return err
-		}
-		m.Missing = err
-		return nil
-	}
-	m.Data, m.Test = data, test
-	if given != nil && o.Data == nil && cfg.Data.Path != "" {
-		for _, d := range []*datasets.Dataset{data, data.Validation, test} {
-			if d != nil && !sameScaling(d.Affine, given.Data) {
-				d.Rescale(given.Data)
-			}
-		}
-		given.scaleContexts(data, data.Validation, test)
-	}
-	return nil
-}
-
-// checkedRows reads the rows and compares them with the facts, if there are any. It sets Changed, or returns an error if their form differs.
-func (m *Model) checkedRows(cfg *experiment.Config, o Own, untyped, scaled bool) (data, test *datasets.Dataset, err error) {
-	if data, test, err = m.rowsInOrder(cfg, o, untyped, scaled); err != nil || m.facts == nil {
-		return data, test, err
-	}
-	was := m.facts.Data
-	if err := was.Fits(data); err != nil {
-		if text := identify(was, datasets.AboutOf(data, nil)).describeColumns(); text != "" && isNamed(was) {
-			err = fmt.Errorf("%w: %s", err, text)
-		}
-		return data, test, err
-	}
-	if was.Checksum == "" {
-		return data, test, nil
-	}
-	switch now := checksum(cfg, data, test); {
-	case !rowset.ChecksumsAgree(now, was.Checksum):
-		m.Changed = now
-	case o.Data == nil && !slices.Equal(data.ClassNames, was.ClassNames): // the checksum covers only the numbers of the classes
-		m.Changed = now + " with other names of the classes"
-	case o.Data == nil && !slices.Equal(data.Shape, was.Shape):
-		m.Changed = fmt.Sprintf("%s with the shape %v instead of %v", now, data.Shape, was.Shape)
-	case rowset.ChecksumExtends(now, was.Checksum):
-		m.rowsNote = fmt.Sprintf("the run is from an earlier version, whose checksum covers only evenly spaced rows: whether other rows of %s have changed is not known", data.Name)
-	}
-	return data, test, nil
 }
 
 // rows returns the training and the test data. With scaled, the caller has their scaling. earlier is nil for a cold start.
@@ -331,11 +242,11 @@ func (m *Model) trainingRows() *datasets.Dataset {
 	if m.Missing != nil || m.facts.Data.Rows*m.facts.Data.Dim > maxRereadNumbers {
 		return nil
 	}
-	with := &Model{facts: m.facts}
-	if err := with.read(m.Config, Own{}, &m.facts.Constants, true); err != nil || with.Missing != nil || with.Changed != "" {
+	r := rowReader{facts: m.facts}
+	if err := r.read(m.Config, Own{}, &m.facts.Constants, true); err != nil || r.missing != nil || r.changed != "" {
 		return nil
 	}
-	return with.Data
+	return r.data
 }
 
 // pointsOfRows converts rows of Data [n·dim] to the units of the file.

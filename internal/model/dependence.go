@@ -52,17 +52,6 @@ func SortedClassesNotes(data *datasets.Dataset) []runlog.Note {
 	return nil
 }
 
-// readWithEarlierBlocks returns the rows of a trained model whose experiment still has data.block_rows: auto, as a cluster may store it, in the
-// split of an earlier version. ok is false unless the model was trained on these.
-func (m *Model) readWithEarlierBlocks(cfg *experiment.Config, o Own) (data, test *datasets.Dataset, ok bool) {
-	cfg = cfg.Clone()
-	cfg.Data.BlockRows = new(dependence.EarlierAuto)
-	o.read = [2]*datasets.Dataset{}
-	earlier := &Model{facts: m.facts}
-	data, test, err := earlier.checkedRows(cfg, o, false, true)
-	return data, test, err == nil && earlier.Changed == ""
-}
-
 // dependenceNotes gives the effective number of rows that were split by blocks. It is a warning if the blocks are so short that test rows
 // have near copies among the training rows.
 func (m *Model) dependenceNotes() []advice.Finding {

@@ -327,33 +327,6 @@ func isPermutation(a, b []string) bool {
 	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }
 
-// rowsInOrder is [Own.rows] with the columns of a table in the order of the model's facts, or of the model that a warm start begins at.
-func (m *Model) rowsInOrder(cfg *experiment.Config, o Own, untyped, scaled bool) (data, test *datasets.Dataset, err error) {
-	like := o.like
-	if m.facts != nil {
-		like = &m.facts.Data
-	}
-	if data, test, err = o.rows(cfg, m.earlierRows, untyped, scaled); err != nil || like == nil || o.Data != nil {
-		return data, test, err
-	}
-	ordered := inOrderOf(*like, cfg, data)
-	if m.reordered = ordered != nil; !m.reordered {
-		return data, test, nil
-	}
-	o.read = [2]*datasets.Dataset{}
-	return o.rows(ordered, m.earlierRows, untyped, scaled)
-}
-
-// columnOrder lists the columns of the model's rows and contexts, for a message.
-func (m *Model) columnOrder() string {
-	a := datasets.AboutOf(m.Data, nil)
-	text := firstOf(fileColumns(a), ", ")
-	if a.Context != nil {
-		text += " given " + firstOf(fileColumns(*a.Context), ", ")
-	}
-	return text
-}
-
 // KeepColumnOrder gives the lists of columns in an experiment the order that a training began with, since columns are matched by name. It reports whether that has
 // changed the order of a row.
 func KeepColumnOrder(cfg, began *experiment.Config) (changed bool) {

@@ -201,14 +201,14 @@ func ChangedSince(cfg *experiment.Config, cut *checkpoint.Cut) (string, error) {
 	if facts == nil || err != nil {
 		return "", err
 	}
-	m := &Model{facts: facts}
-	switch err := m.read(cfg, Own{}, &facts.Constants, true); {
+	r := rowReader{facts: facts}
+	switch err := r.read(cfg, Own{}, &facts.Constants, true); {
 	case err != nil:
 		return "", err
-	case m.Changed != "":
-		return fmt.Sprintf("%s has %s now, and had %s", cfg.DataPath(), m.Changed, m.TrainedOn()), nil
-	case m.Missing != nil && !errors.Is(m.Missing, fs.ErrNotExist):
-		return m.Missing.Error(), nil
+	case r.changed != "":
+		return fmt.Sprintf("%s has %s now, and had %s", cfg.DataPath(), r.changed, facts.Data.Checksum), nil
+	case r.missing != nil && !errors.Is(r.missing, fs.ErrNotExist):
+		return r.missing.Error(), nil
 	}
 	return "", nil
 }

@@ -160,3 +160,6 @@ func (m *Model) WithKeptStep(step *int) *Model {
 
 // KeptStep returns the step whose weights early stopping kept, see [Model.WithKeptStep]; nil if they are those of the learner's step.
 func (m *Model) KeptStep() *int { return m.keptStep }
+
+// isUsers reports whether the network was written by the user, so that Kelvin does not know which weights belong to a column.
+func (m *Model) isUsers() bool { return m.Own || m.Config.Model.FromFile() }

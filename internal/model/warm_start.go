@@ -8,6 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 // BuildWarm is [BuildWith] for a training that begins at the weights in the file params; "" means those of train.params, if it is
@@ -39,13 +40,14 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	if stored == nil || !cold.identityWith(earlier).sameColumns() || !cold.canAdopt(*stored) {
+	start := newWarmStart(cold, earlier)
+	if stored == nil || !start.id.sameColumns() || !start.canAdopt() {
 		return cold, nil
 	}
 	fitted := cold.Constants()
 	stored.Temperature = fitted.Temperature // it is a setting of the loss
-	stored.refit = cold.refitsWall(*stored)
-	changed := cold.describeChanges(*stored)
+	stored.refit = start.refitsWall()
+	changed := start.describeChanges()
 	if changed == "" {
 		return cold, nil
 	}
@@ -63,10 +65,33 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	return warm, nil
 }
 
+// A warmStart decides what a model keeps of a file with earlier weights: its constants, if it has any, and its weights by their columns.
+type warmStart struct {
+	model   *Model
+	earlier *weightsFile
+	id      identity // of the model's data with those of the file
+}
+
+// newWarmStart matches the model's data with those of a file with weights. They count as the same if the file has no names, and if rows
+// without names have another number of columns, which is an error later.
+func newWarmStart(m *Model, earlier *weightsFile) warmStart {
+	ws := warmStart{model: m, earlier: earlier}
+	was, now := earlier.names, datasets.AboutOf(m.Data, nil)
+	if was == nil || !(isNamed(*was) && isNamed(now)) && len(columnsOf(*was)) != len(columnsOf(now)) {
+		return ws
+	}
+	ws.id = identify(*was, now)
+	if m.Classes == 0 && len(m.Config.Loss.Terms) == 0 { // no weight depends on the classes
+		ws.id.classes = ""
+	}
+	return ws
+}
+
 // refitsWall reports whether a warm start fits the wall and the subspace to its own rows. The weights do not depend on these. Experiments of
 // earlier versions keep them, as they did when they began.
-func (m *Model) refitsWall(stored Constants) bool {
-	return m.Kind() == Plain && m.Config.CheckRecipe().IsPlain && (stored.Mixture == nil || stored.ellipsoid != nil)
+func (ws warmStart) refitsWall() bool {
+	stored := *ws.earlier.constants
+	return ws.model.Kind() == Plain && ws.model.Config.CheckRecipe().IsPlain && (stored.Mixture == nil || stored.ellipsoid != nil)
 }
 
 // haveSameWalls reports whether two models both have a wall or both none. Within two bounds on every coordinate, the wall is optional.
@@ -74,10 +99,11 @@ func haveSameWalls(a, b Constants) bool {
 	return (a.flat == nil) == (b.flat == nil) || a.domain.Compact() && b.domain.Compact()
 }
 
-// describeChanges is [Constants.Differs] for those constants of an earlier model that a warm start should keep.
-func (m *Model) describeChanges(stored Constants) string {
-	own := m.Constants()
-	if m.refitsWall(stored) && haveSameWalls(stored, own) {
+// describeChanges is [Constants.Differs] for those constants of the earlier model that a warm start should keep.
+func (ws warmStart) describeChanges() string {
+	stored := *ws.earlier.constants
+	own := ws.model.Constants()
+	if ws.refitsWall() && haveSameWalls(stored, own) {
 		stored.flat = own.flat
 		stored.ellipsoid = own.ellipsoid
 		if stored.domain.Rescaled(stored.Data, own.Data).SameBounds(own.domain) {
@@ -164,13 +190,14 @@ func SameWarmStart(a, b *experiment.Config) bool {
 	return reflect.DeepEqual(one.tensors, other.tensors) && reflect.DeepEqual(one.added, other.added)
 }
 
-// canAdopt reports whether the constants of another model can replace those that were fitted to the rows.
-func (m *Model) canAdopt(stored Constants) bool {
-	fitted := m.Constants()
+// canAdopt reports whether the constants of the earlier model can replace those that were fitted to the rows.
+func (ws warmStart) canAdopt() bool {
+	stored := *ws.earlier.constants
+	fitted := ws.model.Constants()
 	sameKinds := (stored.Base == nil) == (fitted.Base == nil) &&
 		haveSameWalls(stored, fitted) &&
 		(stored.student == nil) == (fitted.student == nil) &&
-		(stored.domain.Constraints() == fitted.domain.Constraints() || m.refitsWall(stored)) &&
+		(stored.domain.Constraints() == fitted.domain.Constraints() || ws.refitsWall()) &&
 		stored.domain.Rescaled(stored.Data, fitted.Data).SameBounds(fitted.domain) &&
 		(stored.Mixture == nil) == (fitted.Mixture == nil) &&
 		(stored.Sites == nil) == (fitted.Sites == nil) &&
@@ -179,13 +206,13 @@ func (m *Model) canAdopt(stored Constants) bool {
 		len(stored.Fitted) == len(fitted.Fitted) &&
 		stored.sameContextKinds(fitted)
 	// Under model.transform: auto a conditional model may have a transform or none.
-	sameColumns := sameLayout(stored.transform, fitted.transform) || m.Kind() == Conditional && m.Config.Model.Transform == "auto"
-	if !sameKinds || len(stored.Data.Scale) != m.Data.Dim || !sameColumns || !keepsGivenBounds(stored.transform, fitted.transform) {
+	sameColumns := sameLayout(stored.transform, fitted.transform) || ws.model.Kind() == Conditional && ws.model.Config.Model.Transform == "auto"
+	if !sameKinds || len(stored.Data.Scale) != ws.model.Data.Dim || !sameColumns || !keepsGivenBounds(stored.transform, fitted.transform) {
 		return false
 	}
 	// A scaling that is not fitted is the user's statement about the units of these rows. A transform takes the rows in their own units.
-	standardise := m.Config.Data.Standardise
-	fitsScaling := standardise != nil && *standardise && m.Config.Data.Path != "" && !m.ownRows
+	standardise := ws.model.Config.Data.Standardise
+	fitsScaling := standardise != nil && *standardise && ws.model.Config.Data.Path != "" && !ws.model.ownRows
 	return fitsScaling || fitted.transform != nil || sameScaling(stored.Data, fitted.Data)
 }
 
@@ -217,14 +244,15 @@ func sameLayout(a, b *columns.Transform) bool {
 // that file's model, and why it does not begin at that model.
 func StartsElsewhere(m *Model, params string) []string {
 	earlier := earlierWeights(m.Config, params)
-	warnings := m.otherData(earlier)
+	start := newWarmStart(m, earlier)
+	warnings := start.otherData()
 	if params != "" {
 		warnings = append(warnings, WarnIfStale(params)...)
 	}
-	if earlier.constants == nil || m.Config.Train.WarmBase == refitBase || !m.identityWith(earlier).sameColumns() {
+	if earlier.constants == nil || m.Config.Train.WarmBase == refitBase || !start.id.sameColumns() {
 		return warnings
 	}
-	if what := m.describeChanges(*earlier.constants); what != "" {
+	if what := start.describeChanges(); what != "" {
 		warnings = append(warnings, "the training does not begin at the earlier model, since "+what+" cannot be kept: "+
 			"use the same model.base, loss and scaling of the data as its training did")
 	}

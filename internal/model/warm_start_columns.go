@@ -23,29 +23,12 @@ const (
 	carryNothing            // the network mixes the columns, as after the whitening by a mixture
 )
 
-// identityWith matches the model's data with those of a file with weights. They count as the same if the file has no names, and if rows
-// without names have another number of columns, which is an error later.
-func (m *Model) identityWith(w *weightsFile) identity {
-	now := datasets.AboutOf(m.Data, nil)
-	if w.names == nil || !(isNamed(*w.names) && isNamed(now)) && len(columnsOf(*w.names)) != len(columnsOf(now)) {
-		return identity{}
-	}
-	id := identify(*w.names, now)
-	if m.Classes == 0 && len(m.Config.Loss.Terms) == 0 { // no weight depends on the classes
-		id.classes = ""
-	}
-	return id
-}
-
-// isUsers reports whether the network was written by the user, so that Kelvin does not know which weights belong to a column.
-func (m *Model) isUsers() bool { return m.Own || m.Config.Model.FromFile() }
-
-func (m *Model) carrying(id identity) carrying {
+func (ws warmStart) carrying() carrying {
 	keepsPlaces := func(c matching) bool { return c.same() || c.renamed }
 	switch {
-	case m.isUsers() || keepsPlaces(id.rows) && keepsPlaces(id.contexts):
+	case ws.model.isUsers() || keepsPlaces(ws.id.rows) && keepsPlaces(ws.id.contexts):
 		return carryAsTheyAre
-	case m.coordinateAxes() != nil:
+	case ws.coordinateAxes() != nil:
 		return carryByName
 	}
 	return carryNothing
@@ -53,35 +36,35 @@ func (m *Model) carrying(id identity) carrying {
 
 // coordinateAxes returns the parameters of a built-in network that have an entry for each number of a row, with those axes; nil for
 // networks whose other parameters depend on the columns too.
-func (m *Model) coordinateAxes() map[string][]int {
-	section := m.Config.Model
+func (ws warmStart) coordinateAxes() map[string][]int {
+	section := ws.model.Config.Model
 	has := func(option *int) bool { return option != nil && *option != 0 }
 	switch {
-	case m.Mixture != nil && m.Kind() != Plain || m.Data.Context != nil:
+	case ws.model.Mixture != nil && ws.model.Kind() != Plain || ws.model.Data.Context != nil:
 		return nil
 	case section.Kind == "pairwise":
 		return map[string][]int{"fields": {0}, "couplings": {0, 1}}
 	case section.Kind == "rbm":
 		return map[string][]int{"weights": {0}, "visible_bias": {0}}
 	case section.Kind == "mlp" && !has(section.Waves) && !has(section.Squares):
-		return map[string][]int{m.Network.Params()[0].Name: {1}}
+		return map[string][]int{ws.model.Network.Params()[0].Name: {1}}
 	}
 	return nil
 }
 
-// carried returns the weights of a file for the model's columns and classes; nil if the network begins with its own.
-func (m *Model) carried(w *weightsFile) (*weightsFile, error) {
-	id := m.identityWith(w)
-	how := m.carrying(id)
+// carried returns the earlier weights for the model's columns and classes; nil if the network begins with its own.
+func (ws warmStart) carried() (*weightsFile, error) {
+	w, id := ws.earlier, ws.id
+	how := ws.carrying()
 	if how == carryNothing {
 		return nil, nil
 	}
-	if how == carryAsTheyAre && (id.classes == "" || m.isUsers()) {
+	if how == carryAsTheyAre && (id.classes == "" || ws.model.isUsers()) {
 		return w, nil
 	}
 	out := &weightsFile{path: w.path, notes: w.notes, tensors: slices.Clone(w.tensors)}
-	initial := backend.To32(models.InitParams(m.Network, m.Config.Seed))
-	for _, p := range m.Network.Params() {
+	initial := backend.To32(models.InitParams(ws.model.Network, ws.model.Config.Seed))
+	for _, p := range ws.model.Network.Params() {
 		values := initial[:p.Size()]
 		initial = initial[p.Size():]
 		i := slices.IndexFunc(out.tensors, func(t checkpoint.Tensor) bool { return t.Name == p.Name })
@@ -89,10 +72,10 @@ func (m *Model) carried(w *weightsFile) (*weightsFile, error) {
 			continue // fitting the weights reports it
 		}
 		var err error
-		if axes := m.coordinateAxes()[p.Name]; how == carryByName && axes != nil {
-			err = m.carryCoordinates(values, p, out.tensors[i], axes, id.rows.from, w.names.Dim)
+		if axes := ws.coordinateAxes()[p.Name]; how == carryByName && axes != nil {
+			err = carryCoordinates(values, p, out.tensors[i], axes, id.rows.from, w.names.Dim)
 		} else if id.classes != "" && strings.HasSuffix(p.Name, labelEmbedding) {
-			err = carryClasses(values, p, out.tensors[i], w.names.ClassNames, m.Data.ClassNames)
+			err = carryClasses(values, p, out.tensors[i], w.names.ClassNames, ws.model.Data.ClassNames)
 		} else {
 			continue
 		}
@@ -109,7 +92,7 @@ const labelEmbedding = "embedding.weight"
 
 // carryCoordinates copies the entries of an earlier vector or matrix into the values of a parameter. Along the axes, entry j is entry
 // from[j] of dim earlier ones.
-func (m *Model) carryCoordinates(values []float32, p models.Param, earlier checkpoint.Tensor, axes, from []int, dim int) error {
+func carryCoordinates(values []float32, p models.Param, earlier checkpoint.Tensor, axes, from []int, dim int) error {
 	shape := slices.Clone(p.Shape)
 	for _, axis := range axes {
 		shape[axis] = dim
@@ -156,11 +139,11 @@ func carryClasses(values []float32, p models.Param, earlier checkpoint.Tensor, w
 	return nil
 }
 
-// otherData returns warnings that name how the model's data differ from those of a file with weights, and what the warm start does.
-func (m *Model) otherData(w *weightsFile) (warnings []string) {
-	id, now := m.identityWith(w), datasets.AboutOf(m.Data, nil)
-	if m.reordered {
-		warnings = append(warnings, fmt.Sprintf("warm start: %s than in the earlier model; they are matched by name, and arrays of the new model have the earlier order: %s", otherOrder, m.columnOrder()))
+// otherData returns warnings that name how the model's data differ from the earlier ones, and what the warm start does.
+func (ws warmStart) otherData() (warnings []string) {
+	w, id, now := ws.earlier, ws.id, datasets.AboutOf(ws.model.Data, nil)
+	if ws.model.reordered {
+		warnings = append(warnings, fmt.Sprintf("warm start: %s than in the earlier model; they are matched by name, and arrays of the new model have the earlier order: %s", otherOrder, describeColumnOrder(ws.model.Data)))
 	}
 	switch {
 	case w.names == nil && w.constants != nil && (isNamed(now) || now.Letters != ""):
@@ -170,24 +153,34 @@ func (m *Model) otherData(w *weightsFile) (warnings []string) {
 		warnings = append(warnings, "warm start: the columns have names in only one of the two trainings, so they are matched by position")
 	case !id.sameColumns():
 		warnings = append(warnings, fmt.Sprintf("warm start: the data differ from those of the earlier model: %s; the base and the scaling are fitted to these rows, and %s",
-			id.describeColumns(), m.describeCarrying(id)))
+			id.describeColumns(), ws.describeCarrying()))
 	}
-	if id.classes != "" && m.isUsers() {
+	if id.classes != "" && ws.model.isUsers() {
 		warnings = append(warnings, fmt.Sprintf("warm start: %s than the earlier model; your network keeps its weights, which now meet the classes in this order: %s", id.classes, firstOf(now.ClassNames, ", ")))
-	} else if id.classes != "" && m.carrying(id) != carryNothing {
+	} else if id.classes != "" && ws.carrying() != carryNothing {
 		warnings = append(warnings, fmt.Sprintf("warm start: %s than the earlier model; they are matched by name, and new ones get new weights", id.classes))
 	}
 	return warnings
 }
 
-func (m *Model) describeCarrying(id identity) string {
-	switch how := m.carrying(id); {
+func (ws warmStart) describeCarrying() string {
+	switch how := ws.carrying(); {
 	case how == carryByName:
 		return "the weights are matched by name; new columns and values get new ones"
 	case how == carryNothing:
 		return "the network begins with new weights, since the earlier ones describe other columns"
-	case m.isUsers():
+	case ws.model.isUsers():
 		return "your network keeps its weights, although it now gets other inputs at these positions"
 	}
 	return "the weights are kept by position"
+}
+
+// describeColumnOrder lists the columns of some rows and their contexts, for a message.
+func describeColumnOrder(d *datasets.Dataset) string {
+	a := datasets.AboutOf(d, nil)
+	text := firstOf(fileColumns(a), ", ")
+	if a.Context != nil {
+		text += " given " + firstOf(fileColumns(*a.Context), ", ")
+	}
+	return text
 }

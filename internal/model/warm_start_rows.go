@@ -41,15 +41,16 @@ func (m *Model) recordRows() *dependence.Record {
 	if m.Config.Data.Path == "" && !m.ownRows && m.TrainedOn() == "" { // toy data
 		return &dependence.Record{}
 	}
-	with := m
+	data, changed := m.Data, m.Changed
 	if m.Data.N() == 0 && m.Missing == nil && m.facts != nil {
-		with = &Model{facts: m.facts}
-		if with.read(m.Config, Own{}, &m.facts.Constants, true) != nil {
+		r := rowReader{facts: m.facts}
+		if r.read(m.Config, Own{}, &m.facts.Constants, true) != nil {
 			return nil
 		}
+		data, changed = r.data, r.changed
 	}
-	if with.Data.Split == nil || with.Changed != "" || m.ownRows || m.otherRows != nil {
+	if data.Split == nil || changed != "" || m.ownRows || m.otherRows != nil {
 		return m.otherRows
 	}
-	return with.Data.Split.Record()
+	return data.Split.Record()
 }

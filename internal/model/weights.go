@@ -177,7 +177,7 @@ func FirstWeights(m *Model, params string) (theta []float32, notes []string, err
 	if len(w.tensors) == 0 && w.constants != nil && m.Config.Model.FromFile() && (w.added == nil || innerOf(m.Network) == nil) {
 		return nil, notes, nil
 	}
-	if w, err = m.carried(w); w == nil || err != nil {
+	if w, err = newWarmStart(m, w).carried(); w == nil || err != nil {
 		return nil, notes, err
 	}
 	theta, renamed, err := w.fit(m.Network, nil)
@@ -201,7 +201,7 @@ func (m *Model) WithParams(cut *checkpoint.Cut, path string, own Own) (with *Mod
 	if notes, err = w.into(cut, m.Network); err != nil {
 		return m, nil, err
 	}
-	if text := m.identityWith(w).describeColumns(); text != "" {
+	if text := newWarmStart(m, w).id.describeColumns(); text != "" {
 		notes = append(notes, fmt.Sprintf("params: %s: the run's data differ from those of the file's model: %s; its weights are used by position", w.path, text))
 	}
 	if w.constants == nil {
