@@ -154,8 +154,8 @@ func (f *fakeCluster) blob(w http.ResponseWriter, r *http.Request, digest string
 	}
 }
 
-// hold stores a cut as the last one of the cluster.
-func (f *fakeCluster) hold(t *testing.T, experiment string, cut *checkpoint.Cut) {
+// hold stores a cut as the last one of an experiment.
+func (f *fakeCluster) hold(t *testing.T, exp api.Experiment, cut *checkpoint.Cut) {
 	t.Helper()
 	blobs, _, err := cut.Blobs()
 	if err != nil {
@@ -171,8 +171,9 @@ func (f *fakeCluster) hold(t *testing.T, experiment string, cut *checkpoint.Cut)
 			held.Parts = append(held.Parts, api.Part{Name: b.Name, Digest: digest, Bytes: uint64(len(b.Data))})
 		}
 	}
-	path := "GET /v1/experiments/" + experiment + "/cuts"
+	path := "GET /v1/experiments/" + exp.Name + "/cuts"
 	f.answers[path] = api.List[api.Cut]{Meta: api.Kind("CutList"), Items: []api.Cut{held}}
+	held.Experiment = &exp
 	f.answers[path+"/last"], f.answers[path+"/"+fmt.Sprint(cut.Step)] = held, held
 }
 
@@ -434,7 +435,7 @@ func TestClusterCuts(t *testing.T) {
 	exp := moons(api.Paused)
 	exp.YAML = smallYAML
 	f.set("GET /v1/experiments/moons", exp)
-	f.hold(t, "moons", chainless(20))
+	f.hold(t, exp, chainless(20))
 	f.set("POST /v1/experiments/moons/cuts/20", api.Cut{Meta: api.Kind("Cut"), Step: 20})
 	dir := t.TempDir()
 	ok := func(want string, args ...string) {

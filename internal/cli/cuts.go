@@ -317,8 +317,8 @@ func restoreCut(ctx context.Context, w io.Writer, src remote.CutSource, step int
 	if err != nil {
 		return err
 	}
-	wasKept := slices.ContainsFunc(there, func(c api.Cut) bool { return clustercmd.IsKept(c) && int(c.Step) == cut.Step })
-	there = slices.DeleteFunc(there, clustercmd.IsKept) // These stay.
+	wasKept := slices.ContainsFunc(there, func(c api.Cut) bool { return c.Kept && int(c.Step) == cut.Step })
+	there = slices.DeleteFunc(there, func(c api.Cut) bool { return c.Kept }) // These stay.
 	// The ladder of a kept checkpoint may have been changed since.
 	if dir != "" || wasKept {
 		for i := len(there) - 1; i >= 0; i-- { // the newest complete cut shows which training this is

@@ -184,15 +184,11 @@ func (s *clusterSweep) resume(ctx context.Context, exp api.Experiment, sub clust
 
 // submit gives a training to the coordinators, with the sweep as a label.
 func (s *clusterSweep) submit(ctx context.Context, sub clustercmd.Submission) error {
-	labelled, labels := sub, sub.Labels.Map()
-	if labels[api.SweepLabel] == "" {
+	if labels := sub.Labels.Map(); labels[api.SweepLabel] == "" {
 		labels[api.SweepLabel] = s.name
-		labelled.Labels = api.MakeLabels(labels)
+		sub.Labels = api.MakeLabels(labels)
 	}
-	_, err := labelled.Send(ctx, s.client)
-	if refused, is := errors.AsType[*api.Error](err); is && (refused.Code == api.Conflict || refused.Code == api.Invalid) {
-		_, err = sub.Send(ctx, s.client) // coordinators of earlier versions know no labels; another fault is the same without one
-	}
+	_, err := sub.Send(ctx, s.client)
 	return err
 }
 

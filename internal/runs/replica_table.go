@@ -52,17 +52,6 @@ func (f *fleet) snapshot(layout engine.Layout) fleetSnapshot {
 	return now
 }
 
-// groups returns in how many groups a replica has shards. Their waiting times overlap.
-func (c *replicaTable) groups(holders []string, id string) int {
-	groups := map[int]bool{}
-	for shard, holder := range holders {
-		if holder == id {
-			groups[shard/c.layout.PerGroup()] = true
-		}
-	}
-	return len(groups)
-}
-
 // spent is the cost of an exchange.
 type spent struct {
 	bytes          uint64
@@ -82,8 +71,7 @@ func (c *replicaTable) spent(from, to fleetSnapshot, ids ...string) (s spent) {
 			s.bytes += t.BytesReceived - before.Kinds[kind].BytesReceived
 		}
 		s.waited += after.Waited - before.Waited
-		measured := to.at.Sub(from.at) * time.Duration(c.groups(to.holders, id)) // for replicas of earlier versions
-		s.worked += cmp.Or(after.Elapsed-before.Elapsed, measured)
+		s.worked += after.Elapsed - before.Elapsed
 	}
 	return s
 }

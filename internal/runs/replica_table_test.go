@@ -21,6 +21,10 @@ func TestCrew(t *testing.T) {
 	}
 	at := func(ms, step, generation int, holders string, living []string, moves map[string]replica.Moved) fleetSnapshot {
 		r := fleetSnapshot{at: start.Add(time.Duration(ms) * time.Millisecond), step: step, generation: generation, living: living, moved: moves}
+		for id, m := range moves {
+			m.Elapsed = 2 * r.at.Sub(start) // in two groups
+			moves[id] = m
+		}
 		for _, id := range holders {
 			r.holders = append(r.holders, string(id))
 		}

@@ -11,11 +11,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"reflect"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -49,35 +47,11 @@ func (r *run) sameExport(ctx context.Context, evaluated bool) error {
 	if said, err := exec.CommandContext(ctx, filepath.Join(r.cfg.Programs, "coordinator"), args...).CombinedOutput(); err != nil {
 		return fmt.Errorf("export: %w: %s", err, said)
 	}
-	sameModels := sameFiles
-	if r.at.earlier {
-		sameModels = sameTensors
-	}
-	err := errors.Join(sameFiles(dir, r.at.Dir, "trajectory/*"), sameModels(dir, r.at.Dir, "params.safetensors", "model.safetensors"))
+	err := errors.Join(sameFiles(dir, r.at.Dir, "trajectory/*"), sameFiles(dir, r.at.Dir, "params.safetensors", "model.safetensors"))
 	if err != nil || !evaluated {
 		return err
 	}
 	return sameEvaluation(dir, r.at.Dir)
-}
-
-// sameTensors returns an error unless each file in got has the tensors of that in want, and at least its metadata.
-func sameTensors(got, want string, names ...string) error {
-	for _, name := range names {
-		a, metadata, errA := checkpoint.ReadSafetensors(filepath.Join(got, name))
-		b, wanted, errB := checkpoint.ReadSafetensors(filepath.Join(want, name))
-		if err := errors.Join(errA, errB); err != nil {
-			return err
-		}
-		if !reflect.DeepEqual(a, b) {
-			return fmt.Errorf("%s has other tensors than that of the run without faults", name)
-		}
-		for key, value := range wanted {
-			if metadata[key] != value {
-				return fmt.Errorf("%s: metadata %s is %q, and without faults %q", name, key, metadata[key], value)
-			}
-		}
-	}
-	return nil
 }
 
 // sameFiles returns an error unless each pattern matches the same files, at least one, with the same content in two folders.

@@ -25,8 +25,6 @@ type Experiment struct {
 	YAML   []byte
 	Digest string // of its last cut, in a run without faults
 	Dir    string // the folder of that run, which an export must equal; "" is not compared
-
-	earlier bool // an earlier revision made that run, so its models may have less metadata
 }
 
 // patience is how long an experiment may go without a step after all faults are over.
@@ -53,7 +51,7 @@ type run struct {
 	begun       int // the number of experiments that were started
 	at          Experiment
 	watch       *watch            // of the current experiment; nil: none
-	evaluated   bool              // the replicas were seen to evaluate; those of earlier versions do not
+	evaluated   bool              // the replicas were seen to evaluate
 	given       int               // the number of quotas that were set, each for another owner
 	acked       map[string]uint32 // those that were acknowledged, by owner
 }

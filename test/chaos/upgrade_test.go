@@ -4,7 +4,6 @@ package chaos
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -17,100 +16,39 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// An upgrade as in docs/operations/recovery.md: the coordinators of KELVIN_UPGRADE_FROM, a revision of this repository, are replaced one after
-// another, with the leader last (the first one goes back to the old version once in between); then the replicas of a paused training. The
-// result must be the same as with this version in one process from the same cut. The coordinators have certificates, like
-// those on several machines: without them, earlier revisions do not know the user's secret, and all are replaced at once.
+// upgradeFrom is the oldest revision whose coordinators can be replaced one after another.
+const upgradeFrom = "e4d96bfa"
+
+// An upgrade as in docs/operations/recovery.md, with the leader last. The coordinators have certificates, like those on several machines:
+// the earlier revision does not know the user's secret, so without them all are replaced at once.
 func TestRollingUpgrade(t *testing.T) {
-	from := os.Getenv("KELVIN_UPGRADE_FROM")
-	if from == "" {
-		t.Skip("KELVIN_UPGRADE_FROM names no revision to upgrade from")
-	}
-	before, after := programsOf(t, from), programs(t)
-	text := strings.NewReplacer("STEPS", "4000", ", figures: false", "").Replace(ladder) // commit 031cd84 does not know that key
-	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: before, Coordinators: 3, Replicas: 4, Certificates: true})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer cluster.Close()
-	r := cluster.newRun([]Experiment{{Name: "ladder", YAML: []byte(text)}}, t.Logf)
-	defer r.leave()
-	if err := r.upgrade(t.Context(), before, after); err != nil {
-		t.Errorf("%v\n%s\n%s", err, r.history(t.Context()), cluster.Logs(30))
-	}
-}
-
-// The coordinators of an earlier revision are replaced one after another, with the leader last, while its replicas train. The training ends
-// with the digest of an undisturbed one of that revision. Then the replicas are replaced too, and the next training has the digest of this
-// version.
-func TestCoordinatorsAreReplacedUnderATraining(t *testing.T) {
 	if os.Getenv("KELVIN_TEST_LONG") != "1" {
-		t.Skip("builds the programs of earlier revisions and trains with them, want KELVIN_TEST_LONG=1")
+		t.Skip("builds the programs of an earlier revision and trains with them, want KELVIN_TEST_LONG=1")
 	}
-	// These are the revisions whose clusters must be able to continue with this version. The replicas of the second one
-	// get the commands for rounds in slices and for checkpoints in files, which they do not know.
-	t.Run("29f4110", func(t *testing.T) {
-		replacedUnder(t, "29f4110", strings.Replace(ladder, "STEPS", "4000", 1), strings.Replace(ladder, "STEPS", "300", 1))
+	before, after := programsOf(t, upgradeFrom), programs(t)
+	long, short := strings.Replace(ladder, "STEPS", "4000", 1), strings.Replace(ladder, "STEPS", "300", 1)
+	// The training of the earlier replicas ends with the digest of their revision. The next one has that of this version.
+	t.Run("under a training", func(t *testing.T) {
+		old, next := undisturbed(t, before, long), undisturbed(t, after, short)
+		old.Dir, next.Dir = "", "" // the digests suffice
+		upgradeCluster(t, before, []Experiment{old, next}, func(r *run) error { return r.replaceAll(t.Context(), after) })
 	})
-	t.Run("40f897bd", func(t *testing.T) {
-		replacedUnder(t, "40f897bd", strings.Replace(wide, "steps: 1200", "steps: 2000", 1), strings.Replace(wide, "steps: 1200", "steps: 100", 1))
+	// One coordinator goes back once in between. The result is the same as with this version in one process from the same cut.
+	t.Run("in a pause", func(t *testing.T) {
+		upgradeCluster(t, before, []Experiment{{Name: "ladder", YAML: []byte(long)}}, func(r *run) error { return r.upgrade(t.Context(), before, after) })
 	})
-	for _, revision := range []string{"f2d2ffd5", "296dadf4", "49120396", "843e5c29", "362d507d", "d2712127", "4ccb10c4", "e4d96bfa"} {
-		t.Run(revision, func(t *testing.T) {
-			replacedUnder(t, revision, strings.Replace(ladder, "STEPS", "4000", 1), strings.Replace(ladder, "STEPS", "300", 1))
-		})
-	}
 }
 
-// New coordinators write no key into an experiment that earlier replicas do not know, unless the user has set it. The exception is
-// optimizer.drift_horizon, which 0 leaves out.
-func TestReplicasOfTheLastRevisionServeNewCoordinators(t *testing.T) {
-	if os.Getenv("KELVIN_TEST_LONG") != "1" {
-		t.Skip("builds the programs of an earlier revision, want KELVIN_TEST_LONG=1")
-	}
-	before, text := programsOf(t, "f2d2ffd5"), strings.Replace(ladder, "STEPS", "100", 1)
-	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: programs(t), Coordinators: 1, Replicas: 2})
+// upgradeCluster starts a cluster with the programs of a folder, and calls upgrade with a run of some experiments.
+func upgradeCluster(t *testing.T, programs string, experiments []Experiment, upgrade func(*run) error) {
+	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: programs, Coordinators: 3, Replicas: 4, Certificates: true})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer cluster.Close()
-	for _, replica := range cluster.Replicas {
-		replica.Use(filepath.Join(before, "replica"))
-		if err := errors.Join(replica.Kill(), replica.Start()); err != nil {
-			t.Fatal(err)
-		}
-	}
-	old := undisturbed(t, before, text)
-	old.earlier = true
-	old.YAML = []byte(strings.Replace(text, "optimizer: {", "optimizer: {drift_horizon: 0, ", 1))
-	r := cluster.newRun([]Experiment{old}, t.Logf)
+	r := cluster.newRun(experiments, t.Logf)
 	defer r.leave()
-	if err := errors.Join(r.begin(t.Context()), r.finish(t.Context())); err != nil {
-		t.Fatalf("%v\n%s", err, cluster.Logs(30))
-	}
-	if _, err := r.client.Submit(t.Context(), api.Submit{Name: "newer", YAML: text}); err != nil {
-		t.Fatal(err)
-	}
-	r.watch = r.observe(t.Context(), "newer")
-	want := "upgrade replica " + cluster.Replicas[0].Name
-	if exp, err := r.watch.until(t.Context(), patience, func(e api.Experiment) bool { return strings.Contains(e.Message, want) }); err != nil {
-		t.Errorf("%v: message %q, want %q in it", err, exp.Message, want)
-	}
-}
-
-// replacedUnder replaces the programs of a revision under one experiment, and then trains another.
-func replacedUnder(t *testing.T, revision, first, second string) {
-	before, after := programsOf(t, revision), programs(t)
-	old, next := undisturbed(t, before, first), undisturbed(t, after, second)
-	old.Dir, next.Dir = "", "" // the earlier program exports no trajectory
-	cluster, err := Start(t.Context(), ClusterConfig{Dir: t.TempDir(), Programs: before, Coordinators: 3, Replicas: 4, Certificates: true})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer cluster.Close()
-	r := cluster.newRun([]Experiment{old, next}, t.Logf)
-	defer r.leave()
-	if err := r.replaceAll(t.Context(), after); err != nil {
+	if err := upgrade(r); err != nil {
 		t.Errorf("%v\n%s\n%s", err, r.history(t.Context()), cluster.Logs(30))
 	}
 }

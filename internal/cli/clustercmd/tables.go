@@ -230,7 +230,7 @@ func MergeKept(cuts []api.Cut) []api.Cut {
 	merged := cuts[:0]
 	for i, c := range cuts {
 		same := slices.IndexFunc(cuts[i+1:], func(later api.Cut) bool { return later.Index == c.Index && !later.Refused })
-		if IsKept(c) && same >= 0 {
+		if c.Kept && same >= 0 {
 			cuts[i+1+same] = c
 		} else {
 			merged = append(merged, c)
@@ -238,9 +238,6 @@ func MergeKept(cuts []api.Cut) []api.Cut {
 	}
 	return merged
 }
-
-// IsKept reports whether a checkpoint is kept from before a change. Earlier coordinators mark only results.
-func IsKept(c api.Cut) bool { return c.Kept || c.Result }
 
 // CutSheet returns the table of checkpoints.
 func CutSheet(cuts []api.Cut) func() *console.Sheet {

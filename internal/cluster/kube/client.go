@@ -123,11 +123,6 @@ func (c *Client) Apply(ctx context.Context, o Object, m Mode) error {
 	if kind != "Job" {
 		return err
 	}
-	// The Job of an earlier version has no success policy, and cannot get one.
-	if spec, is := fields["spec"].(map[string]any); is && err != nil && strings.Contains(err.Error(), "spec.successPolicy") && strings.Contains(err.Error(), "field is immutable") {
-		delete(spec, "successPolicy")
-		err = c.call(ctx, http.MethodPatch, path, query, "application/apply-patch+yaml", fields, &now)
-	}
 	inTheWay := func(why string) error {
 		return &api.Error{Code: api.Conflict, Message: fmt.Sprintf("Kubernetes: there is a job %s in %s %s", o.GetName(), namespace, why),
 			Next: fmt.Sprintf("`kubectl delete job %s -n %s` makes room for another", o.GetName(), namespace)}

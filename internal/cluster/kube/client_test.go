@@ -232,17 +232,3 @@ func TestLookWithoutEvents(t *testing.T) {
 		t.Errorf("pods are asked for by %v", c.asked)
 	}
 }
-
-func TestAnEarlierJobIsAppliedWithoutASuccessPolicy(t *testing.T) {
-	c := &cluster{status: http.StatusUnprocessableEntity, answers: map[string]string{
-		"PATCH " + jobs + "/a": `{"kind": "Status", "message": "spec.successPolicy: Invalid value: {}: field is immutable"}`,
-	}}
-	job, err := kube.NewJob(kube.Replicas{Experiment: "a", Namespace: "lab", Replicas: 1, Image: "i", Coordinators: []string{"https://k"}, Secret: "s", CPU: "1", Memory: "1Gi"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	_ = c.open(t).Apply(t.Context(), job, kube.Really) // This cluster refuses the second request too.
-	if len(c.bodies) != 2 || strings.Contains(fmt.Sprint(c.bodies[1]), "successPolicy") {
-		t.Errorf("requests %v, want a second one without the policy", c.bodies)
-	}
-}

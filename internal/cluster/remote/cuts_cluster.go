@@ -137,14 +137,9 @@ func (s ClusterCuts) Describe(ctx context.Context, step int) (cut api.Cut, err e
 	if refused, is := errors.AsType[*api.Error](err); is && refused.Code == api.NotFound && refused.Next == "" {
 		refused.Next = s.adviseList()
 	}
-	if err != nil || cut.Experiment != nil {
-		return cut, err
+	if err == nil && cut.Experiment == nil {
+		err = errors.New("the coordinators are too old for this program: stop all of them, and replace them together")
 	}
-	exp, err := s.Client.Experiment(ctx, s.Experiment) // Earlier versions only have the present one.
-	if exp.LastCut == nil || exp.LastCut.Step != cut.Step {
-		exp.Phase = api.Running
-	}
-	cut.Experiment = &exp
 	return cut, err
 }
 

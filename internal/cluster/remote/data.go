@@ -3,7 +3,6 @@ package remote
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -26,9 +25,6 @@ type DataUpload struct {
 	Notes []runlog.Note
 }
 
-// dataFeature is the feature level at which coordinators started to store data files.
-const dataFeature = 5
-
 // Count replaces "all rows" in the experiment by numbers, since coordinators do not read data.
 func (d *DataUpload) Count() error {
 	cfg := d.Config
@@ -48,8 +44,8 @@ func (d *DataUpload) Count() error {
 	return nil
 }
 
-// measureBlocks replaces auto in data.block_rows and data.copies, which replicas of earlier versions do not know. It leaves data that could fill this machine's
-// memory to the replicas, which also report faults of the data.
+// measureBlocks replaces auto in data.block_rows and data.copies. It leaves data that could fill this machine's memory to the replicas,
+// which also report faults of the data.
 func (d *DataUpload) measureBlocks() {
 	const maxBytes = 64 << 20
 	if !model.MeasuresBlocks(d.Config) {
@@ -64,19 +60,10 @@ func (d *DataUpload) measureBlocks() {
 	}
 }
 
-// Upload sends the files that the coordinators do not have, and returns the experiment with their names there. Coordinators of earlier
-// versions do not store data; then the replicas must have the files.
+// Upload sends the files that the coordinators do not have, and returns the experiment with their names there.
 func (d *DataUpload) Upload(ctx context.Context, c *api.Client) (string, error) {
 	cfg := d.Config.Clone()
-	build, err := c.Build(ctx)
-	if err != nil {
-		return "", err
-	}
-	if build.Feature < dataFeature {
-		if _, err := fmt.Fprintf(d.Out, "note: the coordinators are of an earlier version and keep no data: the replicas must have %s\n", cfg.DataPath()); err != nil {
-			return "", err
-		}
-	} else if err := d.store(ctx, c, cfg); err != nil {
+	if err := d.store(ctx, c, cfg); err != nil {
 		return "", err
 	}
 	text, err := experiment.MarshalStored(cfg)
@@ -110,12 +97,9 @@ func (d *DataUpload) Size() (bytes int64, err error) {
 	return bytes, nil
 }
 
-// FetchedBytes returns the size of the data that the coordinators store for an experiment; 0 if their version stores none.
+// FetchedBytes returns the size of the data that the coordinators store for an experiment.
 func FetchedBytes(ctx context.Context, c *api.Client, name string) (bytes int64, err error) {
 	all, err := c.DataFiles(ctx)
-	if refused, is := errors.AsType[*api.Error](err); is && refused.Code == api.NotFound {
-		return 0, nil
-	}
 	for _, f := range all.Items {
 		if slices.Contains(f.NeededBy, name) {
 			bytes += int64(f.Bytes)

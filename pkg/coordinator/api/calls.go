@@ -239,7 +239,7 @@ func (c *Client) Ask(ctx context.Context, a Ask) (Assignment, bool, error) {
 	return out, out.Kind != "", err
 }
 
-// Renew renews the credential that Ask received, while a replica works. Coordinators of an earlier version ignore it.
+// Renew renews the credential that Ask received, while a replica works.
 func (c *Client) Renew(ctx context.Context, id string, incarnation uint64) error {
 	return c.AsReplica().Prepare(ctx, Preparing{ID: id, Incarnation: incarnation})
 }

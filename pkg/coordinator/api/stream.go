@@ -323,7 +323,7 @@ func (c *Client) BackupState(ctx context.Context, read func(io.Reader) error) er
 	if err != nil {
 		return err
 	}
-	defer res.Body.Close() // a coordinator of an earlier version also sends the blobs
+	defer res.Body.Close()
 	return read(res.Body)
 }
 
