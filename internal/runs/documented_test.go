@@ -42,7 +42,7 @@ func TestDocumentedExperimentsTrain(t *testing.T) {
 	}
 	trained := 0
 	for name, text := range texts {
-		if strings.Contains(text, "softened_cd") { // a loss that package local adds and trains with
+		if strings.Contains(text, "softened_cd") { // a loss that the tests of pkg/runs add and train with
 			continue
 		}
 		t.Run(name, func(t *testing.T) {

@@ -132,14 +132,28 @@ func testsByText(t *testing.T) map[string][]string {
 	return tests
 }
 
-// Every guide with commands or Python is named by a test, which then must run all of them: see followedBy, and page in test/kube. Every
-// piece of Go is part of a test or an example, or is a whole program, which TestGoGuide runs. With -v it lists who runs each command.
-func TestEverySnippetHasATest(t *testing.T) {
+// publicCode returns, without tabs, the tests and examples that reach Kelvin as a user's program does: from outside of the package that
+// they test, and through no internal package.
+func publicCode(t *testing.T) string {
+	t.Helper()
 	var code strings.Builder
 	for _, path := range files(t, "_test.go", "examples/go-network/main.go") {
-		code.WriteString(strings.ReplaceAll(read(t, path), "\t", ""))
+		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ImportsOnly)
+		if err != nil {
+			t.Fatal(err)
+		}
+		outside := file.Name.Name == "main" || strings.HasSuffix(file.Name.Name, "_test")
+		if outside && !slices.ContainsFunc(file.Imports, func(i *ast.ImportSpec) bool { return strings.Contains(i.Path.Value, "/internal/") }) {
+			code.WriteString(strings.ReplaceAll(read(t, path), "\t", ""))
+		}
 	}
-	tests, guides, snippets := testsByText(t), manual.Guides(t), 0
+	return code.String()
+}
+
+// Every guide with commands or Python is named by a test, which then must run all of them: see followedBy, and page in test/kube. Every
+// piece of Go is part of publicCode, or is a whole program, which TestGoGuide runs. With -v it lists who runs each command.
+func TestEverySnippetHasATest(t *testing.T) {
+	code, tests, guides, snippets := publicCode(t), testsByText(t), manual.Guides(t), 0
 	for _, name := range slices.Sorted(maps.Keys(guides)) {
 		page := guides[name]
 		if (len(runnable(page)) > 0 || strings.Contains(page, "```python\n")) && tests[name] == nil {
@@ -163,8 +177,11 @@ func TestEverySnippetHasATest(t *testing.T) {
 			snippets++
 			switch language, text := b[1], b[2]; {
 			case language == "go":
-				if text != manual.GoProgram(t) && !strings.Contains(code.String(), strings.ReplaceAll(text, "\t", "")) {
-					t.Errorf("%s: no test or example has this Go:\n%s", name, text)
+				if text != manual.GoProgram(t) && !strings.Contains(code, strings.ReplaceAll(text, "\t", "")) {
+					t.Errorf("%s: no test or example that imports only public packages has this Go:\n%s", name, text)
+				}
+				if strings.Contains(text, "/internal/") {
+					t.Errorf("%s: this Go imports an internal package:\n%s", name, text)
 				}
 			case manual.IsShell(language) && !strings.HasPrefix(text, "$ "):
 				for line := range strings.Lines(strings.ReplaceAll(text, "\\\n", "")) {
