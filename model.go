@@ -16,13 +16,14 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/evaluation"
 )
 
 // Model is a trained model on a device. Its methods may be called from several goroutines, and run one after another; a call stops
 // waiting when its context ends. A question that it cannot answer gets a [*RefusalError].
 type Model struct {
-	evaluation atomic.Pointer[evaluate.Evaluation] // nil if its weights have none
-	scratch    string                              // temporary folder that Close removes; "" for none
+	evaluation atomic.Pointer[evaluation.Evaluation] // nil if its weights have none
+	scratch    string                                // temporary folder that Close removes; "" for none
 
 	inUse chan struct{} // a lock for which one can stop waiting; it guards the fields below
 	query *query.Model  // keeps its compiled programs; nil after Close
@@ -64,7 +65,7 @@ func open(ctx context.Context, dir string, o Options, ofBlend ...string) (_ *Mod
 	if _, refused := errors.AsType[*query.Error](err); err != nil && !refused {
 		return nil, errors.Join(wrap(err), free())
 	}
-	m.evaluation.Store(evaluate.Restate(ev, callerFor(advice.Train)))
+	m.evaluation.Store(restateEvaluation(ev, advice.Train))
 	return m, nil
 }
 
@@ -123,7 +124,12 @@ func pointsOf(q *query.Model, rows [][]float64) (*datasets.Dataset, error) {
 
 // Evaluation returns what the end of the training measured on held-out rows, with advice. It is nil unless these weights were evaluated:
 // for a run that has not ended, also if it had ended once and was continued.
-func (m *Model) Evaluation() *evaluate.Evaluation { return m.evaluation.Load() }
+func (m *Model) Evaluation() *evaluation.Evaluation { return m.evaluation.Load() }
+
+// restateEvaluation returns an evaluation whose advice names the options of this package; nil for nil.
+func restateEvaluation(ev *evaluate.Evaluation, task advice.Task) *evaluation.Evaluation {
+	return (*evaluation.Evaluation)(evaluate.Restate(ev, callerFor(task)))
+}
 
 // EvaluateOptions are the settings of [Model.Evaluate].
 type EvaluateOptions struct {
@@ -133,10 +139,10 @@ type EvaluateOptions struct {
 }
 
 // Evaluate measures the model on its held-out rows again, as `coordinator evaluate` does.
-func (m *Model) Evaluate(ctx context.Context, o EvaluateOptions) (*evaluate.Evaluation, error) {
-	return askFor(ctx, advice.Evaluate, m, func(q *query.Model) (*evaluate.Evaluation, error) {
-		ev, err := q.Evaluate(ctx, query.EvaluateRequest{Set: o.Set, Save: o.Save})
-		ev = evaluate.Restate(ev, callerFor(advice.Evaluate))
+func (m *Model) Evaluate(ctx context.Context, o EvaluateOptions) (*evaluation.Evaluation, error) {
+	return askFor(ctx, advice.Evaluate, m, func(q *query.Model) (*evaluation.Evaluation, error) {
+		found, err := q.Evaluate(ctx, query.EvaluateRequest{Set: o.Set, Save: o.Save})
+		ev := restateEvaluation(found, advice.Evaluate)
 		if err == nil && o.Save {
 			m.evaluation.Store(ev)
 		}
@@ -222,7 +228,7 @@ func (m *Model) export(ctx context.Context, path string, withGradient bool) (has
 }
 
 // OutlierScores returns how odd each row is: about −log of the share of the model's rows that are as odd. It needs the default model of
-// tables; see [evaluate.Evaluator.OutlierScores]. A row with NaN is scored by its known numbers.
+// tables. A row with NaN is scored by its known numbers.
 func (m *Model) OutlierScores(ctx context.Context, rows [][]float64) (scores []float64, err error) {
 	return m.score(ctx, rows, query.ScoreRequest{Outliers: true}, func(s *query.Scores) []float64 { return s.Outlier })
 }

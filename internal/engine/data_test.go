@@ -129,7 +129,7 @@ type shift struct{ dim int }
 func (s shift) Dim() int     { return s.dim }
 func (s shift) Classes() int { return 3 }
 func (s shift) Params() []models.Param {
-	return []models.Param{{Name: "w", Shape: []int{s.dim}, Init: func([]int, *rng.Stream) []float64 { return make([]float64, s.dim) }}}
+	return []models.Param{{Name: "w", Shape: []int{s.dim}, Init: func([]int, *models.Stream) []float64 { return make([]float64, s.dim) }}}
 }
 func (s shift) Field(x, _, _ *Node, w []*Node) *Node { return Sub(x, ExpandAxes(w[0], 0)) }
 

@@ -30,7 +30,7 @@ func (b bowl) Params() []models.Param {
 		return nil
 	}
 	at := func(v float64) models.Init {
-		return func([]int, *rng.Stream) []float64 { return slices.Repeat([]float64{v}, 1) }
+		return func([]int, *models.Stream) []float64 { return slices.Repeat([]float64{v}, 1) }
 	}
 	return []models.Param{{Name: "log_precision", Shape: []int{1}, Init: at(math.Log(b.κ))}, {Name: "mean", Shape: []int{1}, Init: at(b.mean)}}
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -245,7 +244,7 @@ func TestRoundRightAfterARefit(t *testing.T) {
 type walled struct{ bowl }
 
 func (walled) Params() []models.Param {
-	return []models.Param{{Name: "beyond", Shape: []int{1}, Init: func([]int, *rng.Stream) []float64 { return []float64{1} }}}
+	return []models.Param{{Name: "beyond", Shape: []int{1}, Init: func([]int, *models.Stream) []float64 { return []float64{1} }}}
 }
 
 func (w walled) Energy(x *graph.Node, weights []*graph.Node) *graph.Node {

@@ -22,6 +22,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
+	"github.com/kelvin-ebm/kelvin/pkg/sections"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -69,8 +70,8 @@ func TestDefaults(t *testing.T) {
 			"sampler.kind": "mala", "sampler.steps": 5, "sampler.step_size": schedules.Constant(0.005),
 			"optimizer.kind": "adam", "optimizer.lr": schedules.Config{Kind: "cosine", Start: 1e-2, End: 1e-4, Steps: 100}, "optimizer.beta1": 0.5, "optimizer.beta2": 0.999, "optimizer.epsilon": 1e-8,
 			"optimizer.clip_norm": 1.0, "optimizer.weight_decay": 0.0, "optimizer.ema": 0.0, "optimizer.min_drift_ess": 0.9, "optimizer.drift_horizon": 120.0,
-			"train":    TrainConfig{Steps: 100, Batch: 128, Split: 1, CutEvery: 10, LogEvery: 10, Frames: 40},
-			"evaluate": EvaluateConfig{Samples: 2000, Scans: 200, Measure: 500, Projections: 256, Figures: true, Budget: 0.5},
+			"train":    sections.Train{Steps: 100, Batch: 128, Split: 1, CutEvery: 10, LogEvery: 10, Frames: 40},
+			"evaluate": sections.Evaluate{Samples: 2000, Scans: 200, Measure: 500, Projections: 256, Figures: true, Budget: 0.5},
 			"backend":  backend.Config{Kind: "auto", Threads: 2, Chains: "auto", Precision: "float32"},
 		}},
 		{"the power path", "tempering: {path: power}\n", map[string]any{"tempering.ladder": "adaptive", "model.base": "none", "buffer.init": "normal"}},
@@ -218,7 +219,7 @@ func TestMarshalLoadsBackEqual(t *testing.T) {
 }
 
 func TestResolveOfAProgramsConfig(t *testing.T) {
-	c := &Config{Name: "x", Data: datasets.Config{Dataset: "circle"}, Train: TrainConfig{Steps: 10, Batch: 16}, Loss: losses.Config{Kind: "persistent_cd"}}
+	c := &Config{Name: "x", Data: datasets.Config{Dataset: "circle"}, Train: sections.Train{Steps: 10, Batch: 16}, Loss: losses.Config{Kind: "persistent_cd"}}
 	c.Resolve()
 	if err := c.Validate(); err != nil {
 		t.Fatal(err)

@@ -13,9 +13,6 @@ import (
 // openSteps stands for the length of a training that only train.max_time limits. A schedule over so many steps stays near its first value.
 const openSteps = 1_000_000_000
 
-// OnlyTimed reports whether MaxTime is the only limit of the training.
-func (c TrainConfig) OnlyTimed() bool { return c.MaxTime > 0 && c.Steps == 0 && c.Epochs == 0 }
-
 // TotalSteps is the number of optimizer steps of a run on nTrain training rows: [Config.PlannedSteps], unless optimizer.cooldown ends earlier.
 func (c *Config) TotalSteps(nTrain int) int {
 	if span := c.Optimizer.Cooldown; len(span) == 2 {

@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
+	"github.com/kelvin-ebm/kelvin/pkg/sections"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
@@ -112,9 +113,9 @@ func (c *Config) Validate() error {
 	errs = append(errs, c.validateShards()...)
 	errs = append(errs, c.validateOpenLength()...)
 	errs = append(errs, under("optimizer", c.Optimizer.Validate())...)
-	errs = append(errs, under("train", c.Train.Validate())...)
+	errs = append(errs, under("train", validateTrain(c.Train))...)
 	errs.when(c.Train.Patience > 0 && c.Evaluate.Every == 0, "train.patience: %d waits for a better likelihood of held-out rows, want evaluate.every: the steps between two of them", c.Train.Patience)
-	errs = append(errs, under("evaluate", c.Evaluate.Validate())...)
+	errs = append(errs, under("evaluate", validateEvaluate(c.Evaluate))...)
 	errs = append(errs, under("backend", c.Backend.Validate())...)
 	errs = append(c.validateGenerated(), errs...)
 	// Report only one fault of model.kind, since the answer to all is another kind.
@@ -199,8 +200,8 @@ func (c *Config) validateSet() (errs []error) {
 	return errs
 }
 
-// Validate reports every fault of the section.
-func (c TrainConfig) Validate() error {
+// validateTrain reports every fault of the section.
+func validateTrain(c sections.Train) error {
 	var errs clashes
 	_ = errs.when(c.Steps < 0 || c.Steps > math.MaxInt32, "steps: %d, want 1 to %d", c.Steps, math.MaxInt32) ||
 		errs.when(c.Epochs < 0 || c.Epochs > 1_000_000_000, "epochs: %d, want 1 to 1000000000", c.Epochs) ||
@@ -224,8 +225,8 @@ func (c TrainConfig) Validate() error {
 	return errors.Join(errs...)
 }
 
-// Validate reports every fault of the section.
-func (c EvaluateConfig) Validate() error {
+// validateEvaluate reports every fault of the section.
+func validateEvaluate(c sections.Evaluate) error {
 	var errs []error
 	for _, k := range []struct {
 		key           string

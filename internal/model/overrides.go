@@ -3,10 +3,10 @@ package model
 import (
 	"cmp"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/sections"
 )
 
 // With returns a copy of a trained model with other settings for sampling and evaluating it, see [experiment.Config.ForSampling]. Lengths
@@ -79,7 +79,7 @@ const defaultPatience = 4
 func (m *Model) Lengths() Lengths { return m.lengths }
 
 // WithLengths returns a copy of the model whose evaluation has other lengths.
-func (m *Model) WithLengths(settings experiment.EvaluateConfig, l Lengths) *Model {
+func (m *Model) WithLengths(settings sections.Evaluate, l Lengths) *Model {
 	cfg, out := *m.Config, *m
 	cfg.Evaluate = settings
 	out.Config, out.lengths = &cfg, l

@@ -11,11 +11,11 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
+	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
 // Array is a named array of an npz file: Name, Shape, and row-major Data as []float32, []float64, []int32, []int64, []uint8 or []string.
-type Array = rowset.Array
+type Array = states.Array
 
 // WriteNPZ writes arrays as a NumPy .npz file (numpy.load reads it). The same arrays give the same bytes.
 func WriteNPZ(w io.Writer, arrays []Array) error { return WriteNotedNPZ(w, arrays, "") }

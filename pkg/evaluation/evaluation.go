@@ -1,23 +1,24 @@
-// Package evaluation builds the parts of an experiment, for a training loop of your own.
 package evaluation
 
-import (
-	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/pkg/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/losses"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
-)
+import "github.com/kelvin-ebm/kelvin/internal/evaluate"
 
-type (
-	Parts      = model.Model
-	Evaluation = evaluate.Evaluation
-	Learner    = engine.Learner
-	Report     = engine.Report
-)
+// Evaluation compares a trained model with rows that it was not trained on. It has a field for each key of a run's evaluation.json, which
+// is its form in JSON. A pointer is nil if the metric does not exist. The fields that most programs read:
+//
+//	NLLDataUnits *float64 // mean −log p(x) over the test rows in the units of the data, in nats
+//	NLL          *float64 // the same for the scaled rows that the network gets
+//	NLLError     *float64 // the standard error of both
+//	NLLDoubt     string   // why they are not reliable; empty if they are
+//	LogZ         *float64 // log ∫ exp(−E) over rows in the units of the data
+//	TrainNLL     *float64 // NLL for the training rows
+//	Overfitted   bool     // test rows are much less likely than training rows
+//	PoorFit      bool     // a baseline is clearly better, or samples are easily told from test rows
+//	Advice       []string // problems of the model, and what to change
+//	AdviceCodes  []string // a code for each, as docs/scripting.md lists them
+type Evaluation evaluate.Evaluation
 
-// Build loads the data and makes the model; network and loss may be nil.
-func Build(cfg *experiment.Config, network models.Network, loss losses.Loss) (*Parts, error) {
-	return model.Build(cfg, network, loss)
-}
+// Quoted returns the test NLL in the units of the data, in nats, if there is one and it is reliable; otherwise nil.
+func (ev *Evaluation) Quoted() *float64 { return (*evaluate.Evaluation)(ev).Quoted() }
+
+// Sentences puts the metrics into words, as the end of a training prints them.
+func (ev *Evaluation) Sentences() []string { return (*evaluate.Evaluation)(ev).Sentences() }

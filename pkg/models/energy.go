@@ -63,7 +63,22 @@ func (p Param) Size() int {
 type Init func(shape []int, stream *Stream) []float64
 
 // Stream is the generator that an [Init] draws from.
-type Stream = rng.Stream
+type Stream rng.Stream
+
+// Normals returns n standard normal numbers.
+func (s *Stream) Normals(n int) []float64 { return (*rng.Stream)(s).Normals(n) }
+
+// Normal returns a standard normal number.
+func (s *Stream) Normal() float64 { return (*rng.Stream)(s).Normal() }
+
+// Float64 returns a uniform number in [0, 1).
+func (s *Stream) Float64() float64 { return (*rng.Stream)(s).Float64() }
+
+// IntN returns a uniform integer in [0, n). It panics if n < 1.
+func (s *Stream) IntN(n int) int { return (*rng.Stream)(s).IntN(n) }
+
+// Uint64 returns 64 random bits.
+func (s *Stream) Uint64() uint64 { return (*rng.Stream)(s).Uint64() }
 
 // NumParams is the length of the flat parameter vector.
 func NumParams(e Network) int {
@@ -78,7 +93,7 @@ func NumParams(e Network) int {
 func InitParams(e Network, seed uint64) []float64 {
 	var flat []float64
 	for i, p := range e.Params() {
-		values := p.Init(p.Shape, rng.New(seed, rng.InitParams, uint64(i), 0))
+		values := p.Init(p.Shape, (*Stream)(rng.New(seed, rng.InitParams, uint64(i), 0)))
 		if len(values) != p.Size() {
 			panic(fmt.Sprintf("models: init of %s gave %d values, want %d", p.Name, len(values), p.Size()))
 		}

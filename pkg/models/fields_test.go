@@ -34,7 +34,7 @@ type warm struct{ models.Network }
 func (w warm) Params() []models.Param {
 	params := w.Network.Params()
 	for i := range params {
-		params[i].Init = func(shape []int, stream *rng.Stream) []float64 {
+		params[i].Init = func(shape []int, stream *models.Stream) []float64 {
 			values := stream.Normals(models.Param{Shape: shape}.Size())
 			for i := range values {
 				values[i] *= 0.4

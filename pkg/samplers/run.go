@@ -13,10 +13,10 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 	"github.com/gomlx/gomlx/core/tensors"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
 // RunOptions configures [Run].
@@ -90,14 +90,14 @@ type Trace struct {
 
 // Arrays lists the trace as arrays of an npz file: x, and trajectory, trajectory_energy, mean, variance, energy, acceptance_rate and t if
 // the trace has them.
-func (t *Trace) Arrays() []rowset.Array {
-	out := []rowset.Array{{Name: "x", Shape: []int{t.Chains, t.Dim}, Data: t.states(t.X)}}
-	add := func(name string, data []float64, states bool, dims ...int) {
+func (t *Trace) Arrays() []states.Array {
+	out := []states.Array{{Name: "x", Shape: []int{t.Chains, t.Dim}, Data: t.states(t.X)}}
+	add := func(name string, data []float64, ofStates bool, dims ...int) {
 		if data == nil {
 			return
 		}
-		a := rowset.Array{Name: name, Shape: dims, Data: data}
-		if states {
+		a := states.Array{Name: name, Shape: dims, Data: data}
+		if ofStates {
 			a.Data = t.states(data)
 		}
 		out = append(out, a)

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
 // BufferStats summarise the replay buffer of a cut, over all groups.
@@ -149,21 +149,21 @@ func (b *Buffer) name(group int, format string, args ...any) string {
 // Arrays returns the buffer as arrays for an npz file, for every group: rung0 to rungN [columns, dim], from the hottest to the target;
 // ages [columns], in scans; and with a ladder labels [rungs, columns], the walker on each rung, and betas [rungs]. With several
 // groups, the names begin with group0_ and so on.
-func (b *Buffer) Arrays() []rowset.Array {
-	var out []rowset.Array
+func (b *Buffer) Arrays() []states.Array {
+	var out []states.Array
 	for i, g := range b.groups {
 		size := g.Pool * g.Dim
 		for k := range g.Rungs {
-			out = append(out, rowset.Array{Name: b.name(i, "rung%d", k), Shape: []int{g.Pool, g.Dim}, Data: g.States[k*size : (k+1)*size]})
+			out = append(out, states.Array{Name: b.name(i, "rung%d", k), Shape: []int{g.Pool, g.Dim}, Data: g.States[k*size : (k+1)*size]})
 		}
 		scans := make([]int64, g.Pool)
 		for c, age := range ages(g) {
 			scans[c] = int64(age)
 		}
-		out = append(out, rowset.Array{Name: b.name(i, "ages"), Shape: []int{g.Pool}, Data: scans})
+		out = append(out, states.Array{Name: b.name(i, "ages"), Shape: []int{g.Pool}, Data: scans})
 		if g.Live != nil {
-			out = append(out, rowset.Array{Name: b.name(i, "labels"), Shape: []int{g.Rungs, g.Pool}, Data: g.Live.Labels},
-				rowset.Array{Name: b.name(i, "betas"), Shape: []int{g.Rungs}, Data: g.Betas})
+			out = append(out, states.Array{Name: b.name(i, "labels"), Shape: []int{g.Rungs, g.Pool}, Data: g.Live.Labels},
+				states.Array{Name: b.name(i, "betas"), Shape: []int{g.Rungs}, Data: g.Betas})
 		}
 	}
 	return out
@@ -174,8 +174,8 @@ func (b *Buffer) Arrays() []rowset.Array {
 // coordinates of the cut's model: x and the arrays whose names begin with data_, in which `coordinator buffer export` gives units, are ignored
 // too. cut is the one that the buffer was read from. If an array has a wrong shape, a number is not finite, or a column does not have each
 // walker once, neither the buffer nor cut changes.
-func (b *Buffer) SetArrays(cut *checkpoint.Cut, given []rowset.Array) error {
-	byName := map[string]rowset.Array{}
+func (b *Buffer) SetArrays(cut *checkpoint.Cut, given []states.Array) error {
+	byName := map[string]states.Array{}
 	for _, a := range given {
 		byName[a.Name] = a
 	}

@@ -6,7 +6,6 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
-	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
@@ -20,7 +19,7 @@ type slope struct{}
 func (slope) Dim() int { return 2 }
 
 func (slope) Params() []models.Param {
-	return []models.Param{{Name: "w", Shape: []int{2}, Init: func([]int, *rng.Stream) []float64 { return []float64{0, 0} }}}
+	return []models.Param{{Name: "w", Shape: []int{2}, Init: func([]int, *models.Stream) []float64 { return []float64{0, 0} }}}
 }
 
 func (slope) Energy(x *Node, w []*Node) *Node { return ReduceSum(Mul(x, ExpandAxes(w[0], 0)), -1) }

@@ -4,10 +4,11 @@ import (
 	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/sections"
 )
 
 // openSteps is the recorded length of a training that only its time limits, until it has chosen its last step.
-var openSteps = (&experiment.Config{Train: experiment.TrainConfig{MaxTime: 1}}).PlannedSteps(0)
+var openSteps = (&experiment.Config{Train: sections.Train{MaxTime: 1}}).PlannedSteps(0)
 
 // KnownSteps returns the recorded length of a run for displays, or 0 while only its time is known.
 func KnownSteps(steps int) int {
