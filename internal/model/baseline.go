@@ -26,63 +26,77 @@ const (
 	studentBase = "student"
 )
 
-// HasStudentBase reports whether a model has model.base: student.
-func HasStudentBase(m *Model) bool { return m.student != nil }
+// studentState has the two.
+type studentState struct {
+	base  *students.Mixture        // nil for other bases
+	large func() *students.Mixture // see [studentMixtures.largeMixture]
+}
 
-// setLargeMixture takes the large mixture of a trained model. A new one that may become a blend fits it when it is first needed.
-func (m *Model) setLargeMixture() {
-	if m.facts != nil {
-		m.large = func() *students.Mixture { return m.facts.large }
+// studentMixtures fits them to the training rows of a model.
+type studentMixtures struct {
+	*studentState
+	model *Model
+}
+
+func (m *Model) studentMixtures() studentMixtures { return studentMixtures{&m.students, m} }
+
+// HasStudentBase reports whether a model has model.base: student.
+func HasStudentBase(m *Model) bool { return m.students.base != nil }
+
+// setLarge takes the large mixture of a trained model. A new one that may become a blend fits it when it is first needed.
+func (st studentMixtures) setLarge() {
+	if st.model.facts != nil {
+		st.large = func() *students.Mixture { return st.model.facts.large }
 		return
 	}
-	m.large = sync.OnceValue(func() *students.Mixture {
-		if cmp.Or(m.Data.Validation, m.Test).N() == 0 || WhyNoBlend(m) != "" {
+	st.large = sync.OnceValue(func() *students.Mixture {
+		if cmp.Or(st.model.Data.Validation, st.model.Test).N() == 0 || WhyNoBlend(st.model) != "" {
 			return nil
 		}
-		large, _ := m.fitLargeMixture(m.Config.Loss.DataNoise) // The fit of the reference has reported the faults of the rows.
+		large, _ := st.fitLarge(st.model.Config.Loss.DataNoise) // The fit of the reference has reported the faults of the rows.
 		return large
 	})
 }
 
 // largeMixture returns that of the blend; nil for a model that cannot have one, and for one of an earlier version.
-func (m *Model) largeMixture() *students.Mixture {
-	if m.large == nil {
+func (st studentMixtures) largeMixture() *students.Mixture {
+	if st.large == nil {
 		return nil
 	}
-	return m.large()
+	return st.large()
 }
 
 // hasLargeBaseline reports whether the model is compared with the large mixture. That does not depend on whether its chains use a mixture:
 // a weaker baseline would hide what it costs to do without one, as the default base of a program's own loop does. Images have baselines of
 // their own, and toy distributions their true density.
-func (m *Model) hasLargeBaseline() bool {
-	if m.Kind() != Plain {
+func (st studentMixtures) hasLargeBaseline() bool {
+	if st.model.Kind() != Plain {
 		return false
 	}
-	_, _, _, isImage := m.Data.Image()
-	return m.fittedMixture() != nil || m.Config.CheckRecipe().Level >= experiment.RecipeAllowsMixture && !isImage && m.Data.Law == nil
+	_, _, _, isImage := st.model.Data.Image()
+	return st.model.fittedMixture() != nil || st.model.Config.CheckRecipe().Level >= experiment.RecipeAllowsMixture && !isImage && st.model.Data.Law == nil
 }
 
 // FitBaseline returns the large mixture of the training rows without noise, normalised within the model's domain; nil if the model is not
 // compared with it. It is only fitted if the model has not stored it.
 func FitBaseline(m *Model) (*students.Mixture, error) {
-	if !m.hasLargeBaseline() {
+	if !m.studentMixtures().hasLargeBaseline() {
 		return nil, nil
 	}
-	if large := m.largeMixture(); large != nil && m.Config.Loss.DataNoise == 0 {
+	if large := m.studentMixtures().largeMixture(); large != nil && m.Config.Loss.DataNoise == 0 {
 		return large, nil
 	}
-	return m.fitLargeMixture(0)
+	return m.studentMixtures().fitLarge(0)
 }
 
-// planLargeMixture returns the most components that the large mixture of a new training has, and the most bytes that its fit takes on the
+// planLarge returns the most components that the large mixture of a new training has, and the most bytes that its fit takes on the
 // host; 0 if it gets none.
-func (m *Model) planLargeMixture() (components, bytes int) {
-	if !m.hasLargeBaseline() {
+func (st studentMixtures) planLarge() (components, bytes int) {
+	if !st.hasLargeBaseline() {
 		return 0, 0
 	}
-	rank := m.Data.Dim - m.coordinates.Constraints()
-	return mixturefit.PlanStudents(min(m.TrainingRows(), countLargeRows(rank)), rank)
+	rank := st.model.Data.Dim - st.model.coordinates.Constraints()
+	return mixturefit.PlanStudents(min(st.model.TrainingRows(), countLargeRows(rank)), rank)
 }
 
 // countLargeRows limits the rows of that fit, whose time grows with their number and with the square of their length.
@@ -92,41 +106,41 @@ func countLargeRows(rank int) int {
 }
 
 // findSmallMixture returns the mixture of the training rows at which a fit with Student tails begins. It fits one if the model has none.
-func (m *Model) findSmallMixture() (*models.NormalMixture, error) {
-	if m.Mixture != nil && m.Config.Train.WarmBase == keepBase { // That one describes other rows.
-		return m.fitBaseMixture()
+func (st studentMixtures) findSmallMixture() (*models.NormalMixture, error) {
+	if st.model.Mixture != nil && st.model.Config.Train.WarmBase == keepBase { // That one describes other rows.
+		return st.model.fitBaseMixture()
 	}
-	if small := m.fittedMixture(); small != nil {
+	if small := st.model.fittedMixture(); small != nil {
 		return small, nil
 	}
-	return m.searchMixture(m.Data, models.NumParams(m.Network))
+	return st.model.searchMixture(st.model.Data, models.NumParams(st.model.Network))
 }
 
-// fitLargeMixture fits it to the training rows with normal noise of a standard deviation.
-func (m *Model) fitLargeMixture(noise float64) (*students.Mixture, error) {
-	small, err := m.findSmallMixture()
+// fitLarge fits it to the training rows with normal noise of a standard deviation.
+func (st studentMixtures) fitLarge(noise float64) (*students.Mixture, error) {
+	small, err := st.findSmallMixture()
 	if err != nil {
 		return nil, fmt.Errorf("the large mixture: %w", err)
 	}
-	rows, o := m.selectMixtureRows(m.Data, countLargeRows(small.Dim()))
+	rows, o := st.model.selectMixtureRows(st.model.Data, countLargeRows(small.Dim()))
 	o.Noise = noise
 	large, err := mixturefit.FitStudents(rows, small.Dim(), small, o)
 	if err != nil {
 		return nil, fmt.Errorf("the large mixture: %w", err)
 	}
-	large = m.ofStates(large)
+	large = st.ofStates(large)
 	inside := 1.0
-	if m.bounds().HasBounds() {
-		states, _ := m.drawInside(large, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 0), domain.CountedDraws)
-		inside = float64(max(1, len(states)/m.Data.Dim)) / domain.CountedDraws
+	if st.model.bounds().HasBounds() {
+		states, _ := st.model.drawInside(large, rng.New(st.model.Config.Seed, rng.Evaluate, blendStream, 0), domain.CountedDraws)
+		inside = float64(max(1, len(states)/st.model.Data.Dim)) / domain.CountedDraws
 	}
-	return large.Scale(-math.Log(inside) - m.coordinates.LogVolume()), nil
+	return large.Scale(-math.Log(inside) - st.model.coordinates.LogVolume()), nil
 }
 
 // ofStates returns a mixture of the model's coordinates as one of its states.
-func (m *Model) ofStates(q *students.Mixture) *students.Mixture {
+func (st studentMixtures) ofStates(q *students.Mixture) *students.Mixture {
 	p := q.Parameters
-	p.Dim, p.Columns = m.Data.Dim, m.coordinates.Columns(m.Data.Dim)
+	p.Dim, p.Columns = st.model.Data.Dim, st.model.coordinates.Columns(st.model.Data.Dim)
 	return students.New(p)
 }
 
@@ -135,31 +149,31 @@ func (m *Model) ofStates(q *students.Mixture) *students.Mixture {
 func (m plainRecipe) setStudentBase(spec *engine.Spec, stored *Constants) (err error) {
 	switch {
 	case stored != nil:
-		m.model.student = stored.student
+		m.model.students.base = stored.student
 	case m.model.Config.Model.Base == studentBase:
-		if m.model.student, err = m.model.fitStudent(); err != nil {
+		if m.model.students.base, err = m.model.studentMixtures().fitBase(); err != nil {
 			return advice.Keyf("model.base", "student: %w; use flat", err)
 		}
 	}
-	if m.model.student != nil {
-		spec.Network = models.WithDensity(spec.Network, m.model.student)
+	if m.model.students.base != nil {
+		spec.Network = models.WithDensity(spec.Network, m.model.students.base)
 	}
 	return nil
 }
 
-// fitStudent returns the Student distribution of the training rows, with a factor that makes its energy about 0 at these. An energy penalty
+// fitBase returns the Student distribution of the training rows, with a factor that makes its energy about 0 at these. An energy penalty
 // would otherwise see its normalisation.
-func (m *Model) fitStudent() (*students.Mixture, error) {
+func (st studentMixtures) fitBase() (*students.Mixture, error) {
 	const maxRows = 20_000
-	small, err := m.findSmallMixture()
+	small, err := st.findSmallMixture()
 	if err != nil {
 		return nil, err
 	}
-	rows, o := m.selectMixtureRows(m.Data, min(maxRows, countLargeRows(small.Dim())))
+	rows, o := st.model.selectMixtureRows(st.model.Data, min(maxRows, countLargeRows(small.Dim())))
 	q, err := mixturefit.FitStudent(rows, small.Dim(), small, o)
 	if err != nil {
 		return nil, err
 	}
 	logs := q.LogDensities(rows)
-	return m.ofStates(q).Scale(-floats.Sum(logs) / float64(len(logs))), nil
+	return st.ofStates(q).Scale(-floats.Sum(logs) / float64(len(logs))), nil
 }

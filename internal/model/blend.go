@@ -54,7 +54,7 @@ func WhyNoBlend(m *Model) string {
 		return "the run has fitted no mixture for it: " + leaveOut
 	case m.WhyNoDensity() != "":
 		return "the training does not fit exp(−E) by maximum likelihood: " + leaveOut + ", or use the default loss and sampler"
-	case m.student != nil:
+	case m.students.base != nil:
 		return ""
 	}
 	// A network that Go cannot evaluate counts as dense, as it does for the defaults.
@@ -142,11 +142,11 @@ func BetaOf(m *Model) *float64 {
 // EstimateBlendSlowdown returns how many times as long as in the training a chain step of the model takes: 1 unless it is a blend, whose
 // chains evaluate the large mixture too.
 func EstimateBlendSlowdown(m *Model) float64 {
-	if BetaOf(m) == nil || m.largeMixture() == nil {
+	if BetaOf(m) == nil || m.studentMixtures().largeMixture() == nil {
 		return 1
 	}
 	square := len(m.reference.Factors[0])
-	return 1 + float64(m.largeMixture().Components()*square)/float64(models.NumParams(m.Network)+len(m.reference.Weights)*square)
+	return 1 + float64(m.studentMixtures().largeMixture().Components()*square)/float64(models.NumParams(m.Network)+len(m.reference.Weights)*square)
 }
 
 // SwitchesBlend reports whether [Model.With] has given a model another model.blend than its run has.
@@ -225,7 +225,7 @@ func (m *Model) blendTensors() []checkpoint.Tensor {
 		return nil
 	}
 	out := []checkpoint.Tensor{{Name: blendPrefix + "beta", Shape: []int{}, Data: []float64{*beta}}}
-	if numbers := m.largeMixture().Numbers(); numbers != nil {
+	if numbers := m.studentMixtures().largeMixture().Numbers(); numbers != nil {
 		return append(out, checkpoint.Tensor{Name: blendPrefix + studentBase, Shape: []int{len(numbers)}, Data: numbers})
 	}
 	for _, t := range (Constants{Mixture: SmallBaseline(m)}).tableTensors() {

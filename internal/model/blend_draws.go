@@ -49,7 +49,7 @@ type BlendMixture interface {
 
 // MixtureOfBlend returns q of a model to which [WhyNoBlend] has no objection.
 func MixtureOfBlend(m *Model) BlendMixture {
-	if large := m.largeMixture(); large != nil {
+	if large := m.studentMixtures().largeMixture(); large != nil {
 		return large
 	}
 	return newSmallMixture(SmallBaseline(m))

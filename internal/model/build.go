@@ -169,7 +169,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	if err := m.checkBufferFile(); err != nil {
 		return nil, err
 	}
-	m.setLargeMixture()
+	m.studentMixtures().setLarge()
 	if err := m.checkBlend(); err != nil {
 		return nil, err
 	}

@@ -48,41 +48,50 @@ type Conditioning struct {
 	Subspace *Subspace        // nil if the rows have full rank, or if that does not matter to the model
 }
 
+// An inspector finds what the user should know about a model's training rows. It changes neither them nor the model.
+type inspector struct{ model *Model }
+
+func (m *Model) inspect() inspector { return inspector{m} }
+
 // Conditioning inspects the training rows for uneven weights, outliers, columns of very different scales, and linear constraints. Of large data it reads
 // [subset.MaxBlock] numbers. It finds nothing in images, toy distributions, and the rows of a recipe that transforms them.
 func (m *Model) Conditioning() Conditioning {
-	c := m.recipe().conditioning()
-	c.Notes = slices.Concat(m.noteCoordinates(), c.Notes, m.outsideNotes(), m.weightNotes(), m.noteSphere())
+	c, ins := m.recipe().conditioning(), m.inspect()
+	c.Notes = slices.Concat(ins.noteCoordinates(), c.Notes, ins.outsideNotes(), ins.weightNotes(), ins.noteSphere())
 	return c
 }
 
 // RefuseWrongResult returns an error if the model is certain to be wrong, and its experiment does not accept that. Whatever begins a training
 // calls it before the first step. A stored run has begun, and is not asked again.
-func RefuseWrongResult(m *Model) error { return advice.Refuse(m.Config.Accept, m.noteCoordinates()...) }
+func RefuseWrongResult(m *Model) error {
+	return advice.Refuse(m.Config.Accept, m.inspect().noteCoordinates()...)
+}
 
 // noteCoordinates returns the findings [CodeRounding] and [CodePeriodic], if the model has them.
-func (m *Model) noteCoordinates() []advice.Finding {
-	if !m.hasUsersRows() || m.Data.N() == 0 {
+func (ins inspector) noteCoordinates() []advice.Finding {
+	if !ins.hasUsersRows() || ins.model.Data.N() == 0 {
 		return nil
 	}
-	notes := m.noteRounding()
-	if m.periodsNotes != nil {
-		notes = append(notes, m.periodsNotes()...)
+	notes := ins.noteRounding()
+	if ins.model.periodsNotes != nil {
+		notes = append(notes, ins.model.periodsNotes()...)
 	}
 	return notes
 }
 
 // hasUsersRows reports whether the training rows are neither toy data nor samples.
-func (m *Model) hasUsersRows() bool { return (m.Config.Data.Path != "" || m.ownRows) && !m.sampled }
+func (ins inspector) hasUsersRows() bool {
+	return (ins.model.Config.Data.Path != "" || ins.model.ownRows) && !ins.model.sampled
+}
 
-// inspectRows implements [Model.Conditioning]. density says whether the model is a density, which needs rows of full rank.
-func (m *Model) inspectRows(density bool) (c Conditioning) {
-	d := m.Data
+// noteRows implements [Model.Conditioning]. density says whether the model is a density, which needs rows of full rank.
+func (ins inspector) noteRows(density bool) (c Conditioning) {
+	d := ins.model.Data
 	n := min(d.N(), subset.MaxBlock/max(1, d.Dim))
-	if !m.hasUsersRows() || n < minInspectedRows || m.HasImages() && !HasParticles(m) {
+	if !ins.hasUsersRows() || n < minInspectedRows || ins.model.HasImages() && !HasParticles(ins.model) {
 		return c
 	}
-	rows := subset.Shown(d, n, m.Config.Seed)
+	rows := subset.Shown(d, n, ins.model.Config.Seed)
 	columns := make([]columnSpread, d.Dim)
 	for j := range columns {
 		columns[j] = spreadOf(rows, d.Dim, j)
@@ -90,25 +99,25 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 	if text := describeOutliers(d, columns, n); text != "" {
 		c.Notes = append(c.Notes, advice.Warnf(CodeOutliers, "%s", text).With(": ", advice.Say("remove or clip the outliers, or take the logarithm of the column")))
 	}
-	if text := describeScales(d, columns); text != "" && !m.isWhitened() && !m.needsOwnUnits() {
+	if text := describeScales(d, columns); text != "" && !ins.model.isWhitened() && !ins.model.needsOwnUnits() {
 		c.Notes = append(c.Notes, advice.Warnf(CodeColumnScales, "%s", text).With(": use ", advice.Set("data.standardise", true)))
 	}
 	if !density || d.Dim > domain.MaxSubspaceDim || len(d.Categories) > 0 { // the indicators of a category add up to 1
 		return c
 	}
 	found := findSubspace(d, n, columns)
-	if (found.Thin != nil || found.Broken) && !m.isWhitened() {
-		c.Notes = append(c.Notes, m.describeThinDirection(found).WarnIf(m.Config.Loss.DataNoise == 0))
+	if (found.Thin != nil || found.Broken) && !ins.model.isWhitened() {
+		c.Notes = append(c.Notes, ins.describeThinDirection(found).WarnIf(ins.model.Config.Loss.DataNoise == 0))
 	}
 	if found.Exact == nil && found.Thin == nil {
-		c.Notes = append(c.Notes, m.noteCorrelation(rows)...)
+		c.Notes = append(c.Notes, ins.noteCorrelation(rows)...)
 	}
-	if found.Exact != nil && m.domain.Constraints() == 0 {
+	if found.Exact != nil && ins.model.domain.Constraints() == 0 {
 		c.Subspace = &Subspace{d.Dim - found.Exact.Constraints(), found.Exact}
 		note := advice.Warnf(CodeSubspace, "the rows span only %d of %d dimensions, so they have no density in all %[2]d: "+
 			"the likelihood is not compared with baselines, and samples are compared with the rows within that subspace", c.Subspace.Rank, d.Dim)
-		if note = note.WarnIf(m.Config.Loss.DataNoise == 0); note.Level == advice.Warn {
-			note = m.addSubspaceRemedies(note)
+		if note = note.WarnIf(ins.model.Config.Loss.DataNoise == 0); note.Level == advice.Warn {
+			note = ins.addSubspaceRemedies(note)
 		}
 		c.Notes = append(c.Notes, note)
 	}
@@ -117,9 +126,9 @@ func (m *Model) inspectRows(density bool) (c Conditioning) {
 
 // DescribeCoordinates returns the texts of the notes [CodeRounding], [CodePeriodic] and [CodeCorrelation], if the model has them.
 func DescribeCoordinates(m *Model) (texts []string) {
-	notes := m.noteCoordinates()
+	notes := m.inspect().noteCoordinates()
 	if m.Data.N() >= minInspectedRows && m.Data.Dim <= domain.MaxSubspaceDim {
-		notes = append(notes, m.noteCorrelation(subset.Evenly(m.Data, quantileRows))...)
+		notes = append(notes, m.inspect().noteCorrelation(subset.Evenly(m.Data, quantileRows))...)
 	}
 	for _, note := range notes {
 		texts = append(texts, note.String())
@@ -128,14 +137,14 @@ func DescribeCoordinates(m *Model) (texts []string) {
 }
 
 // noteCorrelation returns a note if rows [n·dim] are strongly correlated, and nothing whitens them for the network.
-func (m *Model) noteCorrelation(rows []float64) []advice.Finding {
+func (ins inspector) noteCorrelation(rows []float64) []advice.Finding {
 	const (
 		maxWidthRatio = 10
 		minRowsPerDim = 5 // Fewer rows have thin directions by chance.
 	)
-	dim := m.Data.Dim
+	dim := ins.model.Data.Dim
 	n := len(rows) / dim
-	if m.Kind() != Plain || !m.Config.CheckRecipe().IsPlain || m.domain != nil || n < minRowsPerDim*dim || m.isWhitened() {
+	if ins.model.Kind() != Plain || !ins.model.Config.CheckRecipe().IsPlain || ins.model.domain != nil || n < minRowsPerDim*dim || ins.model.isWhitened() {
 		return nil
 	}
 	var correlations mat.SymDense
@@ -153,18 +162,18 @@ func (m *Model) noteCorrelation(rows []float64) []advice.Finding {
 }
 
 // describeThinDirection names the columns that nearly determine each other, and says what the model makes of that.
-func (m *Model) describeThinDirection(found domain.Found) advice.Finding {
-	names := firstOf(rng.Rows(m.coordinateNames(), 1, found.Columns), ", ")
+func (ins inspector) describeThinDirection(found domain.Found) advice.Finding {
+	names := firstOf(rng.Rows(ins.model.coordinateNames(), 1, found.Columns), ", ")
 	if found.Broken {
 		return advice.Warnf(CodeThinDirection, "all but a few rows keep a linear relation between %s, and a network learns so thin a direction poorly", names).
 			With(": ", advice.Say("correct or remove the rows that break it, or leave out one of these columns"))
 	}
 	text := "a combination of " + names + " varies a thousand times less than these columns, but more than their rounding explains"
-	if m.domain.Constraints() >= found.Thin.Constraints() {
+	if ins.model.domain.Constraints() >= found.Thin.Constraints() {
 		return advice.Warnf(CodeThinDirection, "%s, and the model's subspace removes that variation", text).With(": use ", advice.Set("model.subspace", false).Say("{} to keep it"))
 	}
 	remedies := []advice.Remedy{advice.Say("replace one of the columns by that combination, such as their difference")}
-	if found.Exact == nil && m.Kind() == Plain && m.Config.Model.Takes("subspace") {
+	if found.Exact == nil && ins.model.Kind() == Plain && ins.model.Config.Model.Takes("subspace") {
 		remedies = append(remedies, advice.Set("model.subspace", true).Say("set {} if the variation is only noise"))
 	}
 	return advice.Warnf(CodeThinDirection, "%s; a network learns so thin a direction poorly", text).With(": ", remedies...)

@@ -98,7 +98,7 @@ const listedFactors = 1 << 20
 // Constants returns the constants of the model.
 func (m *Model) Constants() Constants {
 	dim := m.Data.Dim
-	c := Constants{Base: m.Base, flat: m.data.Flat, ellipsoid: m.ellipsoid, student: m.student, domain: m.domain, Mixture: m.Mixture, transform: m.table.transform, covariance: m.Noise.Covariance(), channels: m.Noise.Channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
+	c := Constants{Base: m.Base, flat: m.data.Flat, ellipsoid: m.ellipsoid, student: m.students.base, domain: m.domain, Mixture: m.Mixture, transform: m.table.transform, covariance: m.Noise.Covariance(), channels: m.Noise.Channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
 	if q := m.chains.Spec.SiteBase; q != nil {
 		c.Sites = q.Logs
 	}

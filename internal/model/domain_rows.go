@@ -125,16 +125,16 @@ func (m *Model) withTestRowsInSubspace() *Model {
 }
 
 // outsideNotes returns a warning for the test rows, and one for the validation rows, if some are outside of the model's subspace.
-func (m *Model) outsideNotes() (notes []advice.Finding) {
+func (ins inspector) outsideNotes() (notes []advice.Finding) {
 	check := func(kind string, d *datasets.Dataset) {
-		if _, outside := m.divideBySubspace(d); outside != nil {
+		if _, outside := ins.model.divideBySubspace(d); outside != nil {
 			text := fmt.Sprintf("the subspace of the training rows lacks %d of %d %s rows, first row %d of %s; their density is 0, "+
 				"and the NLL leaves them out",
 				len(outside), d.N(), kind, d.RowNumber(outside[0]), d.Name)
 			notes = append(notes, advice.Warnf(CodeSubspace, "%s", text).With(": ", advice.Say("correct or remove such rows"), advice.Set("model.subspace", false).Say("train with {}")))
 		}
 	}
-	check("test", m.Test)
-	check("validation", m.Data.Validation)
+	check("test", ins.model.Test)
+	check("validation", ins.model.Data.Validation)
 	return notes
 }

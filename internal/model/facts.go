@@ -23,7 +23,7 @@ type Facts struct {
 	Data      datasets.About
 
 	reference *models.NormalMixture // see [ReferenceMixture]; nil for none
-	large     *students.Mixture     // see [Model.largeMixture]; nil for none
+	large     *students.Mixture     // see [studentMixtures.largeMixture]; nil for none
 
 	earlierRows *dependence.Record // of a warm start, whose split depends on them; else nil
 }

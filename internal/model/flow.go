@@ -50,4 +50,4 @@ func (m flowRecipe) labels(o DrawOptions) []int32 {
 }
 
 // conditioning ignores subspaces, onto which a flow can transport its noise.
-func (m flowRecipe) conditioning() Conditioning { return m.model.inspectRows(false) }
+func (m flowRecipe) conditioning() Conditioning { return m.model.inspect().noteRows(false) }

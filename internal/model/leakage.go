@@ -16,7 +16,7 @@ const CodeLeakage = "leakage"
 // Leakage returns the notes about what test rows share with training rows; nil if they share nothing. After a warning among them, an
 // evaluation withholds its test figures.
 func (m *Model) Leakage() []advice.Finding {
-	notes := m.dependenceNotes()
+	notes := m.inspect().dependenceNotes()
 	if why := m.whyNotHeldOut(); why != "" {
 		notes = append(notes, advice.Warnf(CodeLeakage, "the test figures are withheld, since %s", why))
 	}

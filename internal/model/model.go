@@ -12,7 +12,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
-	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -58,6 +57,7 @@ type Model struct {
 	table    tableState    // see [Model.Table]
 	contexts contextState  // see [Model.Contexts]
 	discrete discreteState // see [Model.Discrete]
+	students studentState  // of a plain energy
 
 	kind      Kind   // see [Model.Kind]
 	facts     *Facts // from which the model was built; nil if it was built from the data
@@ -83,8 +83,6 @@ type Model struct {
 
 	reference  *models.NormalMixture       // see [ReferenceMixture]
 	ellipsoid  flat.Base                   // see [Constants]
-	student    *students.Mixture           // likewise
-	large      func() *students.Mixture    // see [Model.largeMixture]
 	beta       *float64                    // of the blend for the trained weights, see [WithBeta]; nil if it is not known
 	knownTails *fitonce.Memo[*tails.Tails] // see [Model.fitTails]
 	findLayers func() whiten.Layers        // of a plain energy's network; else nil
@@ -97,7 +95,7 @@ type Model struct {
 
 	domain       *domain.Domain          // see [DomainOf]
 	coordinates  domain.Coordinates      // of its subspace, which the reference describes
-	periodsNotes func() []advice.Finding // see [Model.noteMissingPeriods], which it calls once; nil for other recipes than that of plain energies
+	periodsNotes func() []advice.Finding // see [inspector.noteMissingPeriods], which it calls once; nil for other recipes than that of plain energies
 
 	fixed   terms.Fixed    // of the network before the recipe wraps it
 	teacher *terms.Teacher // of the coupling reflow; else nil

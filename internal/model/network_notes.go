@@ -10,7 +10,7 @@ func NetworkNotes(m *Model) (notes []runlog.Note) {
 	if base := BaseNote(m); base != "" {
 		notes = append(notes, runlog.Note{Code: "base", Text: "model: " + base})
 	}
-	if scaling := m.describeStandardising(); scaling != "" {
+	if scaling := m.inspect().describeStandardising(); scaling != "" {
 		notes = append(notes, runlog.Note{Code: "base", Text: "data: " + scaling})
 	}
 	if around := m.Noise.DescribeAround(); around != "" {

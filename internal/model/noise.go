@@ -128,7 +128,7 @@ func (m noiseRecipe) wrap(network models.Network, fit models.Fit) (models.Networ
 }
 
 // conditioning ignores subspaces, since the rows of every rung have noise.
-func (m noiseRecipe) conditioning() Conditioning { return m.model.inspectRows(false) }
+func (m noiseRecipe) conditioning() Conditioning { return m.model.inspect().noteRows(false) }
 
 func (m noiseRecipe) prepareRows() error {
 	if m.model.Config.Model.TakesNoise() || innerOf(m.model.Network) != nil {

@@ -54,7 +54,7 @@ func (m plainRecipe) prepareRows() error {
 	return m.refuseMissing()
 }
 
-func (m plainRecipe) conditioning() Conditioning { return m.model.inspectRows(!m.model.NoLaw) }
+func (m plainRecipe) conditioning() Conditioning { return m.model.inspect().noteRows(!m.model.NoLaw) }
 
 // refuseMissing returns an error if rows have missing values, which only a transform of the columns can impute.
 func (m plainRecipe) refuseMissing() error {
@@ -220,7 +220,7 @@ func (m plainRecipe) writeBatch(step, from, to int, x []float32, labels []int32)
 func (m plainRecipe) storeStatistics(f *Facts) error {
 	q, err := m.model.gaussian(1)
 	f.Gaussian = &q
-	f.reference, f.large = m.model.reference, m.model.largeMixture()
+	f.reference, f.large = m.model.reference, m.model.studentMixtures().largeMixture()
 	return err
 }
 
@@ -291,9 +291,9 @@ func addedBase(m *Model) string {
 	const alone = "; with model.base: flat it is the network alone"
 	switch {
 	case !m.Config.Model.FromFile() && !m.Own:
-	case m.student != nil && m.Config.Model.Blend:
+	case m.students.base != nil && m.Config.Model.Blend:
 		return "the model is the blend of a fitted mixture with your network and the energy of one Student distribution" + alone
-	case m.student != nil:
+	case m.students.base != nil:
 		return "the energy is your network plus that of a Student distribution, which confines the chains" + alone
 	case m.Kind() == Plain && m.Mixture != nil:
 		return "the energy is your network plus that of a fitted Gaussian mixture" + alone

@@ -92,7 +92,7 @@ func (work StateWork) Plan(m *Model, replicas int, measured *tempering.Round, jo
 	e.OnGo, e.OnGPU, e.Data = cfg.Backend.Kind == backend.Go, onGPUs, m.Data.Bytes()+m.Test.Bytes()
 	e.Precision, e.Arrays = cfg.Backend.Precision, len(m.Network.Params())
 	e.OptimizerState, e.OptimizerGradients, e.HostMultiplyAdds = work.countOptimizer(m)
-	_, ofLargeMixture := m.planLargeMixture()
+	_, ofLargeMixture := m.studentMixtures().planLarge()
 	e.Data += ofLargeMixture
 	if m.Contexts().Dim() > 0 {
 		e.Data += m.Data.Context.Bytes() + m.Test.Context.Bytes()

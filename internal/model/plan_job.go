@@ -49,7 +49,7 @@ func (m *Model) plannedParts(e plan.Experiment) (parts []plan.Part) {
 	chains := cfg.Loss.Chains()
 	chainsOnGPU := e.OnGPU && cfg.Backend.Chains != backend.Go
 	add(m.Mixture != nil, "fitting the mixture", false)
-	components, _ := m.planLargeMixture()
+	components, _ := m.studentMixtures().planLarge()
 	add(components > 0, fmt.Sprintf("fitting the large mixture of up to %d components", components), false)
 	add(m.Noise.Covariance() != nil, "fitting the covariance", false)
 	add(true, "batches", false)

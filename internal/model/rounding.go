@@ -14,38 +14,38 @@ import (
 const wrongOffset = 1e5
 
 // noteRounding returns a finding if float32 rounds the states of a model that takes its rows as they are. Below wrongOffset it is a note.
-func (m *Model) noteRounding() []advice.Finding {
-	if m.table.transform != nil || m.Data.Space.Discrete() {
+func (ins inspector) noteRounding() []advice.Finding {
+	if ins.model.table.transform != nil || ins.model.Data.Space.Discrete() {
 		return nil
 	}
-	rows := m.readProbedRows()
-	offset := whiten.FindOffset(rows, m.Data.Dim)
+	rows := ins.model.readProbedRows()
+	offset := whiten.FindOffset(rows, ins.model.Data.Dim)
 	if !offset.Exceeds(whiten.MaxStateOffset) {
 		return nil
 	}
 	isWrong := offset.Exceeds(wrongOffset)
-	if m.HasImages() && !HasParticles(m) { // A pixel that hardly varies is no loss.
+	if ins.model.HasImages() && !HasParticles(ins.model) { // A pixel that hardly varies is no loss.
 		isWrong = whiten.FindOffset(rows, 1).Exceeds(wrongOffset)
 	}
 	size := float32(math.Abs(offset.Centre))
 	text := fmt.Sprintf("%s, and float32 rounds it to steps of %.2g",
-		m.describeOffset(offset), math.Nextafter32(size, math.MaxFloat32)-size)
+		ins.describeOffset(offset), math.Nextafter32(size, math.MaxFloat32)-size)
 	subtract := advice.Say("subtract that offset from the column in float64, and let the network read the difference")
 	return []advice.Finding{advice.Warnf(CodeRounding, "%s", text).WarnIf(isWrong).With(": ", subtract)}
 }
 
 // describeStandardising says why a plain energy gets standardised rows, if float32 is a reason; otherwise "".
-func (m *Model) describeStandardising() string {
-	if asked := m.Config.Data.Standardise; m.Kind() != Plain || asked == nil || !*asked {
+func (ins inspector) describeStandardising() string {
+	if asked := ins.model.Config.Data.Standardise; ins.model.Kind() != Plain || asked == nil || !*asked {
 		return ""
 	}
-	offset := whiten.FindOffset(m.pointsOfRows(m.readProbedRows()), m.Data.Dim)
+	offset := whiten.FindOffset(ins.model.pointsOfRows(ins.model.readProbedRows()), ins.model.Data.Dim)
 	if !offset.Exceeds(whiten.MaxLayerOffset / 2) { // The defaults have looked at other rows.
 		return ""
 	}
-	return m.describeOffset(offset) + ", which is too little for float32, so the network gets standardised rows; data.standardise: false gives it the rows as they are"
+	return ins.describeOffset(offset) + ", which is too little for float32, so the network gets standardised rows; data.standardise: false gives it the rows as they are"
 }
 
-func (m *Model) describeOffset(o whiten.Offset) string {
-	return fmt.Sprintf("%s lies around %.10g and varies by %.2g", columnName(m.Data, o.Column), o.Centre, o.Width)
+func (ins inspector) describeOffset(o whiten.Offset) string {
+	return fmt.Sprintf("%s lies around %.10g and varies by %.2g", columnName(ins.model.Data, o.Column), o.Centre, o.Width)
 }

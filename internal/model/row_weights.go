@@ -38,10 +38,10 @@ func (m *Model) startByWeight(chains *engine.TrainerConfig) {
 }
 
 // weightNotes returns a warning if the user's weights cost most of the training rows, and leave few.
-func (m *Model) weightNotes() []advice.Finding {
+func (ins inspector) weightNotes() []advice.Finding {
 	const minESS = 100 // A mean then has an error of a tenth of its column's deviation.
-	d := m.Data
-	if d.Weights == nil || m.Config.Data.RowWeights == "" && !m.ownRows {
+	d := ins.model.Data
+	if d.Weights == nil || ins.model.Config.Data.RowWeights == "" && !ins.model.ownRows {
 		return nil
 	}
 	ess := rowset.ESS(d.Weights)

@@ -15,17 +15,17 @@ import (
 const CodeSphere = "sphere"
 
 // noteSphere returns a note if all rows of a density have the same length, as normalised embeddings do.
-func (m *Model) noteSphere() []advice.Finding {
+func (ins inspector) noteSphere() []advice.Finding {
 	const (
 		// maxThickness limits the standard deviation of the lengths, as a share of that of the rows. Float16 rounds less.
 		maxThickness = 1e-3
 		// maxRadius limits their mean in the same unit. Far from the origin, any flat set of rows has nearly one length.
 		maxRadius = 30
 	)
-	d := m.Data
+	d := ins.model.Data
 	n := min(d.N(), quantileRows, subset.MaxBlock/max(1, d.Dim))
-	isDensity := m.Kind() == Plain && !m.NoLaw || m.Kind() == Table || m.Kind() == Conditional
-	if !isDensity || !m.hasUsersRows() || n < minInspectedRows || d.Dim < 2 || len(d.Categories) > 0 {
+	isDensity := ins.model.Kind() == Plain && !ins.model.NoLaw || ins.model.Kind() == Table || ins.model.Kind() == Conditional
+	if !isDensity || !ins.hasUsersRows() || n < minInspectedRows || d.Dim < 2 || len(d.Categories) > 0 {
 		return nil
 	}
 	var lengths []float64
@@ -41,11 +41,11 @@ func (m *Model) noteSphere() []advice.Finding {
 	}
 	note := advice.Warnf(CodeSphere, "all rows have the length %.3g, so they lie on a sphere and have no density in %d dimensions: "+
 		"the likelihood mostly measures how thin the model is around it, and samples have other lengths", radius, d.Dim)
-	if m.Config.Loss.DataNoise != 0 {
+	if ins.model.Config.Loss.DataNoise != 0 {
 		return []advice.Finding{note.WarnIf(false)}
 	}
 	remedies := []advice.Remedy{advice.Say("train on the rows before they were normalised")}
-	if m.Kind() == Plain && m.Config.Loss.Chains() {
+	if ins.model.Kind() == Plain && ins.model.Config.Loss.Chains() {
 		remedies = append(remedies, advice.Set("loss.data_noise", nil).Say("set {}"))
 	}
 	return []advice.Finding{note.With("; ", remedies...)}

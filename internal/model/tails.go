@@ -42,7 +42,7 @@ func (m *Model) describeForTails(beta *float64) tails.Model {
 		return whole.Energy()
 	}
 	isStructured := func() (bool, error) {
-		if beta != nil || m.student != nil {
+		if beta != nil || m.students.base != nil {
 			return false, nil
 		}
 		return flat.IsStructured(m.Network.(models.Energy), m.measureSpread())

@@ -174,7 +174,7 @@ func (m *Model) Member(b *backend.Backend, group int, local []uint32, mesh engin
 		cfg.Averaging = m.Config.Averaging
 		return engine.NewDataTrainer(b, cfg)
 	}
-	m.largeMixture() // The first checkpoint needs it, and its fit must not count as a slow step of a replica.
+	m.studentMixtures().largeMixture() // The first checkpoint needs it, and its fit must not count as a slow step of a replica.
 	cfg := m.training()
 	cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync, cfg.Programs = group, local, mesh, sync, programs
 	cfg.Averaging = m.Config.Averaging

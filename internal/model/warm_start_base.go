@@ -33,15 +33,15 @@ const refitNote = "warm start: the network keeps its weights, but its base is ch
 func (m *Model) isBehindNewFit(cold *Model, params string) bool {
 	const significantErrors = 2
 	first, _, err := FirstWeights(m, params)
-	if err != nil || m.Base == nil && m.student == nil { // Begin reports the error.
+	if err != nil || m.Base == nil && m.students.base == nil { // Begin reports the error.
 		return false
 	}
-	if m.student != nil && !slices.Equal(m.student.Columns, cold.student.Columns) {
+	if m.students.base != nil && !slices.Equal(m.students.base.Columns, cold.students.base.Columns) {
 		return true
 	}
-	var base, ofCold BlendMixture = m.student, cold.student
-	isCorrection := m.student == nil && cold.domain == nil && cold.fittedMixture() != nil
-	if m.student == nil {
+	var base, ofCold BlendMixture = m.students.base, cold.students.base
+	isCorrection := m.students.base == nil && cold.domain == nil && cold.fittedMixture() != nil
+	if m.students.base == nil {
 		base, ofCold = newSmallMixture(cmp.Or(m.Mixture, toMixture(m.Base))), newSmallMixture(toMixture(cold.Base))
 	}
 	if isCorrection {
