@@ -34,7 +34,8 @@ type Ladders struct {
 	Round    *tempering.Round // the measured one, without its times
 }
 
-// ladderIdentity is the hash of the weights, the kernel and the kind of ladder, before any adaptation.
+// ladderIdentity is the hash of the weights, the kernel and the kind of ladder, before any adaptation. It covers Go's names of the
+// fields of samplers.Config, so these stay, and a new one needs `json:",omitzero"`.
 func ladderIdentity(cfg engine.SamplerConfig, theta []float32) (sum [sha256.Size]byte, err error) {
 	sp, t := cfg.Spec, cfg.Tempering
 	settings, err := json.Marshal([]any{networkName(sp.Network), sp.Sampler, sp.Rungs, sp.Chains, t.Path, t.Reference, cfg.StepsBefore})

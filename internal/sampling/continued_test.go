@@ -10,7 +10,9 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -77,5 +79,24 @@ func TestASamplingContinuesStoredLadders(t *testing.T) {
 	}
 	if ladders, err := ReadLadders(dir); ladders != nil || err != nil {
 		t.Errorf("ladders after an evaluation without any: %v", err)
+	}
+}
+
+// The names are those that commit e4d96bfa hashed. The script compat-e4d96bfa continues its ladders, and so covers the rest of the identity.
+func TestNetworksKeepTheNamesOfStoredLadders(t *testing.T) {
+	mlp, err := models.NewMLP(2, models.MLPConfig{Hidden: []int{3}, Activation: "tanh", Init: "torch"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const sizes = " of 2 numbers with 13 parameters" // (2 + 1)·3 + 3 + 1
+	for want, network := range map[string]models.Energy{
+		"*models.MLP" + sizes:                  mlp,
+		"models.tempered" + sizes:              models.AtTemperature(mlp, 2),
+		"flat.Projected" + sizes:               flat.Projected{Network: mlp},
+		"flat.Blend" + sizes + " and β = 0.25": flat.Blend{Network: mlp, Beta: 0.25},
+	} {
+		if got := networkName(network); got != want {
+			t.Errorf("%q, want %q", got, want)
+		}
 	}
 }

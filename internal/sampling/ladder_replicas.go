@@ -133,9 +133,17 @@ type ladderSetup struct {
 	Shards, StepsBefore int
 }
 
-// networkName tells a model's own network from others that are derived from it, such as a conditional one.
+// networkName tells a model's own network from others that are derived from it, such as a conditional one. The identity of stored
+// ladders covers this text, so it must not follow a type that is renamed.
 func networkName(e models.Energy) string {
-	name := fmt.Sprintf("%T of %d numbers with %d parameters", e, e.Dim(), models.NumParams(e))
+	name := models.StoredName(e)
+	switch e.(type) {
+	case flat.Blend:
+		name = "flat.Blend"
+	case flat.Projected:
+		name = "flat.Projected"
+	}
+	name += fmt.Sprintf(" of %d numbers with %d parameters", e.Dim(), models.NumParams(e))
 	if beta := betaOf(e); beta != nil {
 		name += fmt.Sprintf(" and β = %g", *beta)
 	}
