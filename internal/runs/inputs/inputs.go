@@ -5,13 +5,13 @@
 //	read.AddData("gaps.csv")
 //	err := read.CheckOutput("people.csv")
 //
-// Files are compared by [os.SameFile], so links and other spellings of a path count. What does not exist or cannot be read is left to the
-// code that needs it.
+// Files are compared by [os.SameFile], so links and other spellings of a path count. An input that does not exist or cannot be opened is
+// left to the code that needs it.
 package inputs
 
 import (
-	"bytes"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -19,6 +19,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
@@ -110,15 +111,31 @@ func (s *Set) CheckOutput(path string) error {
 		if in := s.find(info); in != nil {
 			return fmt.Errorf("%s is an input of %s, and would be written over: want another name", path, in.of)
 		}
-		for _, r := range s.runs {
-			if info.Mode().IsRegular() && (isKeptData(r.dir, path, info) || isKeptNetwork(r.cfg, path)) {
-				return fmt.Errorf("%s is an input of the run %s, and would be written over: want another name", path, r.dir)
-			}
+		if err := s.checkOriginal(path, info); err != nil {
+			return err
 		}
 	}
 	for _, start := range []string{path, filepath.Dir(path)} { // a link may lead elsewhere
 		if in := s.findAbove(start); in != nil {
 			return fmt.Errorf("%s lies in %s, an input of %s: want a name outside of it", path, in.path, in.of)
+		}
+	}
+	return nil
+}
+
+// checkOriginal returns an error if one of the runs keeps a copy of a file. It hashes the file at most once.
+func (s *Set) checkOriginal(path string, info fs.FileInfo) error {
+	if !info.Mode().IsRegular() {
+		return nil
+	}
+	hash := sync.OnceValues(func() (string, error) { return hashFile(path) })
+	for _, r := range s.runs {
+		isKept, err := isKeptData(r.dir, path, info.Size(), hash)
+		if err != nil {
+			return fmt.Errorf("%s may be an input of the run %s, and would be written over (%w): want another name", path, r.dir, err)
+		}
+		if isKept || isKeptNetwork(r.cfg, path) {
+			return fmt.Errorf("%s is an input of the run %s, and would be written over: want another name", path, r.dir)
 		}
 	}
 	return nil
@@ -162,41 +179,65 @@ func RecordOriginals(dir string, paths []string) error {
 		if err != nil {
 			return err
 		}
-		lines = fmt.Appendf(lines, "%d %x\n", info.Size(), hashFile(path))
+		hash, err := hashFile(path)
+		if err != nil {
+			return err
+		}
+		lines = fmt.Appendf(lines, "%d %s\n", info.Size(), hash)
 	}
 	return files.WriteAtomic(filepath.Join(dir, keptData, originalsFile), lines, 0o666)
 }
 
-// isKeptData reports whether a run has a copy of a file: one that it has recorded, or one with the same name and bytes.
-func isKeptData(dir, path string, info fs.FileInfo) (found bool) {
-	originals, _ := files.ReadText(filepath.Join(dir, keptData, originalsFile))
+// isKeptData reports whether a run has a copy of a file: one that it has recorded, or one with the same name and bytes. hash returns the
+// file's [hashFile], and is only called if a size agrees. It is an error if a file that may be equal cannot be read.
+func isKeptData(dir, path string, size int64, hash func() (string, error)) (found bool, err error) {
+	if info, err := os.Stat(filepath.Join(dir, keptData)); err != nil || !info.IsDir() {
+		return false, nil
+	}
+	originals, err := files.ReadText(filepath.Join(dir, keptData, originalsFile))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return false, err
+	}
 	for line := range strings.Lines(string(originals)) {
-		if hash, hasSize := strings.CutPrefix(line, fmt.Sprintf("%d ", info.Size())); hasSize && hash == fmt.Sprintf("%x\n", hashFile(path)) {
-			return true
+		if recorded, hasSize := strings.CutPrefix(line, fmt.Sprintf("%d ", size)); hasSize {
+			if own, err := hash(); err != nil || recorded == own+"\n" {
+				return err == nil, err
+			}
 		}
 	}
 	target, _ := filepath.EvalSymlinks(path)
-	_ = filepath.WalkDir(filepath.Join(dir, keptData), func(kept string, e fs.DirEntry, err error) error {
+	err = filepath.WalkDir(filepath.Join(dir, keptData), func(kept string, e fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(kept, filepath.Base(path)) && !strings.HasSuffix(kept, filepath.Base(target)) { // it may be numbered
 			return nil
 		}
-		if copied, err := e.Info(); err == nil && copied.Size() == info.Size() && bytes.Equal(hashFile(kept), hashFile(path)) {
-			found = true
+		if copied, err := e.Info(); err != nil || !copied.Mode().IsRegular() || copied.Size() != size {
+			return nil
+		}
+		own, err := hash()
+		if err != nil {
+			return err
+		}
+		ofCopy, err := hashFile(kept)
+		if found = ofCopy == own; found {
 			return filepath.SkipAll
 		}
-		return nil
+		return err
 	})
-	return found
+	return found, err
 }
 
-// hashFile returns the SHA-256 of what can be read of a file.
-func hashFile(path string) []byte {
-	h := sha256.New()
-	if f, err := os.Open(path); err == nil {
-		defer f.Close()
-		_, _ = io.Copy(h, f)
+// hashFile returns the SHA-256 of a file, in hexadecimal digits.
+func hashFile(path string) (string, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return "", err
 	}
-	return h.Sum(nil)
+	defer f.Close()
+	h := sha256.New()
+	if _, err := io.Copy(h, f); err != nil {
+		return "", err
+	}
+	return fmt.Sprintf("%x", h.Sum(nil)), nil
 }
 
 // isKeptNetwork reports whether a run keeps the network of a file. It names its copy after the content.
