@@ -128,8 +128,9 @@ def build_programs(to: Platform, folder: str, for_pip: bool = False) -> list[Pat
             "https://go.dev/dl/, or build a wheel with `python3 scripts/wheels.py` on a machine that has Go"
         )
     released = git("describe", "--tags", "--always", "--dirty") or version()
+    symbol = (ROOT / "scripts/version-symbol.txt").read_text().strip()
     # -v names each package that is compiled, and every such line turns pip's spinner.
-    flags = ["-v" if for_pip else "-trimpath", "-buildvcs=false", f"-ldflags=-s -w -X {MODULE}/internal/replica.released={released}"]
+    flags = ["-v" if for_pip else "-trimpath", "-buildvcs=false", f"-ldflags=-s -w -X {symbol}={released}"]
     if for_pip:
         tell_terminal("kelvin: Go is building the programs: minutes the first time, and less after `make build` in this checkout")
         flags += shlex.split((ROOT / "scripts/goflags.txt").read_text(), comments=True)

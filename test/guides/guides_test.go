@@ -68,7 +68,11 @@ func TestMain(m *testing.M) {
 
 // build gives the programs the version that the pages show: that of a checkout depends on its commit, on its changes and on -buildvcs.
 var build = sync.OnceValue(func() error {
-	cmd := exec.Command("go", "build", "-ldflags=-s -w -X github.com/kelvin-ebm/kelvin/internal/replica.released=5f9ce594431a", "-o", programs+"/", "./cmd/...")
+	symbol, err := os.ReadFile(filepath.Join("..", "..", "scripts", "version-symbol.txt"))
+	if err != nil {
+		return err
+	}
+	cmd := exec.Command("go", "build", "-ldflags=-s -w -X "+strings.TrimSpace(string(symbol))+"=5f9ce594431a", "-o", programs+"/", "./cmd/...")
 	cmd.Dir = filepath.Join("..", "..")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("%w\n%s", err, out)
