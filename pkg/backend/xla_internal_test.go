@@ -54,9 +54,12 @@ func TestAutoIsWhatTheEnvironmentSays(t *testing.T) {
 
 // By default go-xla rounds the factors of every product on a GPU to TF32.
 func TestProductsAreNotRoundedByDefault(t *testing.T) {
-	b, err := Open(t.Context(), Config{Kind: CPU, Threads: 1}, Options{})
+	if _, _, err := newOpener(Options{NoInstall: true}).pluginFor(t.Context(), CPU); err != nil {
+		t.Skip("the plugin for the CPU is not installed")
+	}
+	b, err := Open(t.Context(), Config{Kind: CPU, Threads: 1}, Options{NoInstall: true})
 	if err != nil {
-		t.Skip(err)
+		t.Fatal(err)
 	}
 	defer b.Close()
 	if inner := b.Backend.(*xla.Backend); inner.DotGeneralUseTF32 || !strings.Contains(inner.Config(), "tf32=false") {
