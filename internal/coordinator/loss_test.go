@@ -18,6 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
@@ -123,11 +124,7 @@ func TestLeavingAndJoiningChangesNoBit(t *testing.T) {
 		train(t, f, f.Step()+1)
 	}
 	c.add(context.Background(), "c")
-	for began := time.Now(); !slices.Contains(f.Replicas(), "c"); time.Sleep(time.Millisecond) {
-		if time.Since(began) > 30*time.Second {
-			t.Fatal("replica c has not registered")
-		}
-	}
+	testwait.Until(t, "replica c registers", func() bool { return slices.Contains(f.Replicas(), "c") })
 	for f.Generations() < 3 { // it gets its share at a cut
 		if f.Step() >= steps-1 {
 			t.Fatal("nobody has joined by the last step but one")

@@ -5,10 +5,10 @@ package coordinator_test
 import (
 	"syscall"
 	"testing"
-	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -41,13 +41,7 @@ func TestReturnOfTheStopped(t *testing.T) {
 	if err := stopped.cmd.Process.Signal(syscall.SIGCONT); err != nil {
 		t.Fatal(err)
 	}
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	for deadline := time.Now().Add(time.Minute); len(f.Replicas()) < 2; <-tick.C {
-		if time.Now().After(deadline) {
-			t.Fatal("the replica has not come back after a minute")
-		}
-	}
+	testwait.Until(t, "the replica comes back", func() bool { return len(f.Replicas()) >= 2 })
 	if _, err := f.Cut(); err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // newPlace returns a place for a shell that runs a line.
@@ -57,13 +59,10 @@ func TestAProcessThatIsAskedSaysHowItEnded(t *testing.T) {
 	if err := p.Start(); err != nil {
 		t.Fatal(err)
 	}
-	for deadline := time.Now().Add(20 * time.Second); ; time.Sleep(time.Millisecond) {
-		if log, _ := os.ReadFile(p.log); strings.Contains(string(log), "ready") {
-			break
-		} else if time.Now().After(deadline) {
-			t.Fatal("it does not get ready")
-		}
-	}
+	testwait.Until(t, "it gets ready", func() bool {
+		log, _ := os.ReadFile(p.log)
+		return strings.Contains(string(log), "ready")
+	})
 	if err := p.Ask(); err != nil {
 		t.Fatal(err)
 	}

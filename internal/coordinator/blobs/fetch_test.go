@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // answering lets only so many bytes of each answer through, after a change, and counts them.
@@ -220,7 +221,7 @@ func TestOneFetchServesAllWhoWait(t *testing.T) {
 			}
 		})
 	}
-	eventually(t, "a request", func() bool { return nodes[1].gets.Load() > 0 })
+	testwait.Within(t, patience, "a request", func() bool { return nodes[1].gets.Load() > 0 })
 	close(release)
 	all.Wait()
 	if n := nodes[0].store.Stats().Fetched; n != 1 {
@@ -237,13 +238,13 @@ func TestWhatIsMissingComesByItself(t *testing.T) {
 	nodes[0].start()
 	nodes[0].store.Require(d)
 	for at := range data {
-		eventually(t, "the blob", func() bool { return nodes[0].holds(data) })
+		testwait.Within(t, patience, "the blob", func() bool { return nodes[0].holds(data) })
 		nodes[0].fs.flip(nodes[0].store.Path(d), at, 0x10)
 		if err := nodes[0].store.Scrub(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 	}
-	eventually(t, "the blob", func() bool { return nodes[0].holds(data) && len(nodes[0].store.Missing()) == 0 })
+	testwait.Within(t, patience, "the blob", func() bool { return nodes[0].holds(data) && len(nodes[0].store.Missing()) == 0 })
 	if st := nodes[0].store.Stats(); st.Corrupt != uint64(len(data)) || st.Fetched != uint64(len(data))+1 {
 		t.Errorf("stats %+v, want %d found and fetched", st, len(data))
 	}
@@ -251,9 +252,9 @@ func TestWhatIsMissingComesByItself(t *testing.T) {
 	late := someBytes(2, 50)
 	asked := nodes[1].gets.Load()
 	nodes[0].store.Require(digestOf(late))
-	eventually(t, "several attempts", func() bool { return nodes[1].gets.Load() > asked+3 })
+	testwait.Within(t, patience, "several attempts", func() bool { return nodes[1].gets.Load() > asked+3 })
 	putBytes(t, nodes[1].store, late)
-	eventually(t, "the late blob", func() bool { return nodes[0].holds(late) })
+	testwait.Within(t, patience, "the late blob", func() bool { return nodes[0].holds(late) })
 }
 
 func TestAllNodesKeepEachOtherWhole(t *testing.T) {
@@ -284,7 +285,7 @@ func TestAllNodesKeepEachOtherWhole(t *testing.T) {
 		}
 		return true
 	}
-	eventually(t, "all blobs everywhere", whole)
+	testwait.Within(t, patience, "all blobs everywhere", whole)
 	for i, d := range digests { // each on another minority
 		nodes[i%3].fs.flip(nodes[i%3].store.Path(d), 10*i, 1)
 	}
@@ -293,7 +294,7 @@ func TestAllNodesKeepEachOtherWhole(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	eventually(t, "all blobs everywhere again", whole)
+	testwait.Within(t, patience, "all blobs everywhere again", whole)
 	for i, n := range nodes {
 		if c := n.store.Stats().Corrupt; c != 2 {
 			t.Errorf("node %d found %d damaged copies, want 2", i, c)

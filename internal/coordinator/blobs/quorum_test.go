@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // gated is a peer that answers no PUT until gate is closed; asked counts them.
@@ -44,7 +45,7 @@ func TestALargeBlobGoesToAQuorumFirst(t *testing.T) {
 		_, err := nodes[0].put(t.Context(), data)
 		done <- err
 	}()
-	eventually(t, "the first peer is asked, this node done", func() bool {
+	testwait.Within(t, patience, "the first peer is asked, this node done", func() bool {
 		return asked[1].Load() == 1 && nodes[0].store.Has(digestOf(data))
 	})
 	if n := asked[2].Load(); n != 0 {
@@ -54,12 +55,12 @@ func TestALargeBlobGoesToAQuorumFirst(t *testing.T) {
 	if err := <-done; err != nil || !nodes[1].holds(data) {
 		t.Errorf("%v, want it at the first peer", err)
 	}
-	eventually(t, "the third copy", func() bool { return nodes[2].holds(data) })
+	testwait.Within(t, patience, "the third copy", func() bool { return nodes[2].holds(data) })
 	// A small one goes everywhere at once.
 	if _, err := nodes[0].put(t.Context(), data[:sliceSize]); err != nil {
 		t.Error(err)
 	}
-	eventually(t, "all copies", func() bool { return nodes[1].holds(data[:sliceSize]) && nodes[2].holds(data[:sliceSize]) })
+	testwait.Within(t, patience, "all copies", func() bool { return nodes[1].holds(data[:sliceSize]) && nodes[2].holds(data[:sliceSize]) })
 }
 
 func closed() <-chan struct{} {
@@ -92,7 +93,7 @@ func TestAPeerThatIsOfNoUseIsReplaced(t *testing.T) {
 			if _, err := nodes[0].put(t.Context(), data); err != nil || !nodes[0].holds(data) || !nodes[2].holds(data) {
 				t.Fatalf("%v, want the blob here and at the second peer", err)
 			}
-			eventually(t, "the first peer is known to be slow", func() bool {
+			testwait.Within(t, patience, "the first peer is known to be slow", func() bool {
 				nodes[0].mu.Lock()
 				defer nodes[0].mu.Unlock()
 				b, known := nodes[0].speeds["b"]
@@ -167,7 +168,7 @@ func TestFiveNodesNeedTwoPeers(t *testing.T) {
 		digest, err = nodes[0].put(t.Context(), data)
 		done <- err
 	}()
-	eventually(t, "the third peer has it", func() bool { return nodes[3].holds(data) && asked[2].Load() == 1 })
+	testwait.Within(t, patience, "the third peer has it", func() bool { return nodes[3].holds(data) && asked[2].Load() == 1 })
 	if asked[4].Load() != 0 {
 		t.Error("the fourth peer is asked before the quorum is complete")
 	}
@@ -175,5 +176,5 @@ func TestFiveNodesNeedTwoPeers(t *testing.T) {
 	if err := <-done; err != nil || digest != digestOf(data) {
 		t.Error(err)
 	}
-	eventually(t, "all that can have it do", func() bool { return nodes[2].holds(data) && nodes[4].holds(data) })
+	testwait.Within(t, patience, "all that can have it do", func() bool { return nodes[2].holds(data) && nodes[4].holds(data) })
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // member is a node of a cluster in this process.
@@ -97,15 +98,8 @@ func (n *member) put(ctx context.Context, data []byte) (ledger.Digest, error) {
 	return d, n.PutQuorum(ctx, d, int64(len(data)), reader(data))
 }
 
-// eventually waits for what happens in the background.
-func eventually(t testing.TB, what string, happened func() bool) {
-	t.Helper()
-	for deadline := time.Now().Add(20 * time.Second); !happened(); time.Sleep(time.Millisecond) {
-		if time.Now().After(deadline) {
-			t.Fatalf("%s: not within 20 s", what)
-		}
-	}
-}
+// patience is shorter than straggleTime and retryMax, so that what happens only after these is too late.
+const patience = 20 * time.Second
 
 func (n *member) holds(data []byte) bool {
 	got, err := n.store.Read(digestOf(data))
@@ -120,7 +114,7 @@ func TestABlobComesToAllNodes(t *testing.T) {
 		if err != nil || !nodes[0].holds(data) || !nodes[1].holds(data) && !nodes[2].holds(data) {
 			t.Fatalf("%d bytes: %v, want them here and on another node", size, err)
 		}
-		eventually(t, "the third copy", func() bool { return nodes[1].holds(data) && nodes[2].holds(data) })
+		testwait.Within(t, patience, "the third copy", func() bool { return nodes[1].holds(data) && nodes[2].holds(data) })
 		// A second time nothing is sent.
 		before := nodes[1].puts.Load() + nodes[2].puts.Load()
 		if err := nodes[0].Spread(t.Context(), d); err != nil {
@@ -228,7 +222,7 @@ func TestAQuorumOfThreeDoesWithoutOne(t *testing.T) {
 				t.Errorf("without a peer: %v, want %v because of %v", err, ErrNoQuorum, tc.both)
 			}
 			for _, n := range nodes[1:] {
-				eventually(t, "nothing half-written", func() bool { return len(temps(n.fs.paths())) == 0 })
+				testwait.Within(t, patience, "nothing half-written", func() bool { return len(temps(n.fs.paths())) == 0 })
 				if n.store.Has(digestOf(other)) {
 					t.Error("a peer has what it did not confirm")
 				}
@@ -286,7 +280,7 @@ func TestWhoeverStopsWaitingStopsThePut(t *testing.T) {
 		t.Errorf("put: %v, want %v", err, left)
 	}
 	go func() {
-		eventually(t, "a fetch", func() bool { return nodes[1].gets.Load() > 0 || nodes[2].gets.Load() > 0 })
+		testwait.Within(t, patience, "a fetch", func() bool { return nodes[1].gets.Load() > 0 || nodes[2].gets.Load() > 0 })
 		nodes[0].Close()
 	}()
 	if err := nodes[0].Fetch(t.Context(), digestOf(nil)); !errors.Is(err, ErrClosed) {
@@ -337,7 +331,7 @@ func TestAStragglerIsLeftBehind(t *testing.T) {
 	if err := nodes[0].PutQuorum(t.Context(), digestOf(data), int64(len(data)), open); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, "all readers closed", func() bool { return closed.Load() == 3 })
+	testwait.Within(t, patience, "all readers closed", func() bool { return closed.Load() == 3 })
 }
 
 type closerFunc func() error
@@ -424,5 +418,5 @@ func TestAnUploadThatHangsIsGivenUp(t *testing.T) {
 	if _, err := io.ReadAll(conn); err != nil { // until the server closes the connection
 		t.Error(err)
 	}
-	eventually(t, "nothing half-written", func() bool { return len(nodes[0].fs.paths()) == 0 })
+	testwait.Within(t, patience, "nothing half-written", func() bool { return len(nodes[0].fs.paths()) == 0 })
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // defaults is a running cluster of three with the timeouts and the disk that people have.
@@ -153,6 +154,6 @@ func TestLargeBlobDoesNotChangeTheTerm(t *testing.T) {
 	}
 	// The put returns with a quorum, and the last node must not be writing while its folder is removed.
 	for name, node := range c.nodes {
-		eventually(t, "the blob on "+name, func() bool { return node.blobs.Has(digest) })
+		testwait.Until(t, "the blob on "+name, func() bool { return node.blobs.Has(digest) })
 	}
 }

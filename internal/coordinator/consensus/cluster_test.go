@@ -16,6 +16,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 func three(t testing.TB) *cluster {
@@ -100,7 +101,7 @@ func TestIsolatedLeaderLosesItsReign(t *testing.T) {
 		if _, age, err := old.View(within(t), Stale, read); err != nil || age < quick {
 			t.Errorf("stale read of an isolated node: age %v, %v", age, err)
 		}
-		eventually(t, "another leader", func() bool {
+		testwait.Until(t, "another leader", func() bool {
 			for _, n := range c.nodes {
 				if n != old && n.Leads() {
 					return true
@@ -131,7 +132,7 @@ func TestLeadershipIsHandedOver(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "the new leader", to.Leads)
+		testwait.Until(t, "the new leader", to.Leads)
 		old := c.leader()
 		if err := old.Close(); err != nil {
 			t.Fatal(err)
@@ -150,7 +151,7 @@ func TestNodesTellTheClusterWhereTheyAre(t *testing.T) {
 			c.cfg[name] = cfg
 		}
 		c.startAll()
-		eventually(t, "the list of coordinators, and the feature level", func() bool {
+		testwait.Until(t, "the list of coordinators, and the feature level", func() bool {
 			ready := false
 			c.leader().fsm.view(func(s *ledger.State) { ready = len(s.Nodes()) == 3 && s.Feature() == newest })
 			return ready
@@ -189,7 +190,7 @@ func TestNodeThatLostItsDiskStartsWithoutAVote(t *testing.T) {
 		}
 		c.start(lost)
 		demoted := false
-		eventually(t, "a vote again", func() bool {
+		testwait.Until(t, "a vote again", func() bool {
 			servers, err := c.leader().servers()
 			for _, s := range servers {
 				if string(s.ID) == lost {
@@ -218,7 +219,7 @@ func TestANodeVotesForAMemberWhosePromotionItMissed(t *testing.T) {
 		c.cfg["c"] = cfg
 		c.start("c")
 		c.has("x")
-		eventually(t, "three members on every node", func() bool {
+		testwait.Until(t, "three members on every node", func() bool {
 			for _, n := range c.nodes {
 				if servers, _ := n.servers(); len(servers) != 3 {
 					return false
@@ -328,7 +329,7 @@ func TestOneGrowsToThreeWhileItWorks(t *testing.T) {
 			mu.Lock()
 			nodes = append(nodes, n)
 			mu.Unlock()
-			eventually(t, "a new voter", func() bool {
+			testwait.Until(t, "a new voter", func() bool {
 				servers, err := n.servers()
 				for _, s := range servers {
 					if string(s.ID) == name {
@@ -338,7 +339,7 @@ func TestOneGrowsToThreeWhileItWorks(t *testing.T) {
 				return false
 			})
 			at := count()
-			eventually(t, "more entries", func() bool { return count() > at })
+			testwait.Until(t, "more entries", func() bool { return count() > at })
 		}
 		cancel()
 		wg.Wait()
@@ -373,7 +374,7 @@ func TestRemove(t *testing.T) {
 		if err := remove(gone); err != nil && !errors.Is(err, ledger.ErrNotFound) { // it was uncertain the first time
 			t.Fatal(err)
 		}
-		eventually(t, "two members, and a list without the third", func() bool {
+		testwait.Until(t, "two members, and a list without the third", func() bool {
 			n, told := c.leader(), 0
 			servers, err := n.servers()
 			n.fsm.view(func(s *ledger.State) { told = len(s.Nodes()) })

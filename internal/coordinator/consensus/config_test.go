@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/certs"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // authority makes the authority of a cluster, in a folder of its own.
@@ -147,7 +148,7 @@ func TestLeaderWithoutCertificateHandsOver(t *testing.T) {
 			old := c.leader().cfg.Name
 			left[old] = true
 			ends[old].Store(soon)
-			eventually(t, "a leader whose certificate lasts", func() bool {
+			testwait.Until(t, "a leader whose certificate lasts", func() bool {
 				for name, n := range c.nodes {
 					if n.Leads() && !left[name] {
 						return true

@@ -19,6 +19,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/backups"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // commit stores the blobs of a cut and commits it.
@@ -67,7 +68,7 @@ func TestBlobsOfACutSurviveAndFollow(t *testing.T) {
 			t.Errorf("blob on the leader: %d bytes, %v", len(got), err)
 		}
 		c.start(late)
-		eventually(t, "the blob on the node that was away, and that it is ready", func() bool {
+		testwait.Until(t, "the blob on the node that was away, and that it is ready", func() bool {
 			return c.nodes[late].blobs.Has(digest) && c.nodes[late].Ready() == nil
 		})
 
@@ -203,7 +204,7 @@ func TestBackupBringsEverythingBack(t *testing.T) {
 		if is.ID != was.ID || len(is.Cuts) != 1 || is.Cuts[0].Manifest != was.Cuts[0].Manifest || identity(fresh.leader()) != identity(c.leader()) {
 			t.Errorf("restored %+v of cluster %s, want %+v of %s", is, identity(fresh.leader()), was, identity(c.leader()))
 		}
-		eventually(t, "the new coordinators in the list, and none of the old", func() bool {
+		testwait.Until(t, "the new coordinators in the list, and none of the old", func() bool {
 			var nodes []ledger.Node
 			fresh.leader().fsm.view(func(s *ledger.State) { nodes = s.Nodes() })
 			return len(nodes) == 3 && nodes[0].Name == "d"
@@ -239,7 +240,7 @@ func TestNobodyWaitsForABlobThatIsLost(t *testing.T) {
 			t.Fatal(err)
 		}
 		n.blobs.Require(digestOf(part))
-		eventually(t, "that the only coordinator is ready", func() bool { return n.Ready() == nil })
+		testwait.Until(t, "that the only coordinator is ready", func() bool { return n.Ready() == nil })
 		other := randomBytes(20_000)
 		c.commit(c.begin("y"), 10, other)
 		var backup bytes.Buffer // it has the rest, and says what is missing
@@ -266,7 +267,7 @@ func TestNobodyWaitsForABlobThatIsLost(t *testing.T) {
 		cfg.Join = c.cfg["a"].Peer.Listen
 		c.cfg["b"] = cfg
 		c.start("b")
-		eventually(t, "a second voter that is ready", func() bool {
+		testwait.Until(t, "a second voter that is ready", func() bool {
 			members, err := n.Members(within(t))
 			return err == nil && len(members) == 2 && members[1].Voter && c.nodes["b"].Ready() == nil
 		})
@@ -322,7 +323,7 @@ func TestASlowRestoreIsDurableOnAQuorum(t *testing.T) {
 		err := fresh.ask(func(leader *Node) error {
 			defer leader.blobs.Hold()()
 			_, err := leader.readBackup(within(t), tar.NewReader(&atEnd{bytes.NewReader(backup.Bytes()), func() {
-				eventually(t, "all blobs everywhere", func() bool {
+				testwait.Until(t, "all blobs everywhere", func() bool {
 					for d := range refs {
 						if copies(d) < 3 {
 							return false
@@ -376,7 +377,7 @@ func TestForward(t *testing.T) {
 			w := httptest.NewRecorder()
 			return w, follower.Forward(w, r)
 		}
-		eventually(t, "a follower that knows the leader", func() bool { name, _ := follower.Leader(); return name == leader.cfg.Name })
+		testwait.Until(t, "a follower that knows the leader", func() bool { name, _ := follower.Leader(); return name == leader.cfg.Name })
 		w, err := forward()
 		if want := leader.cfg.Name + "/v1/xBearer 1" + follower.cfg.Name + "body"; err != nil || w.Code != http.StatusTeapot || w.Header().Get("ETag") != "7" || w.Body.String() != want {
 			t.Errorf("%d %q, %v, want %q", w.Code, w.Body, err, want)
@@ -466,7 +467,7 @@ func TestWhatIsUploadedStaysUntilItIsReleased(t *testing.T) {
 				return !n.blobs.Has(digest)
 			}
 		}
-		eventually(t, "a younger blob that nobody holds is gone", collected(other))
+		testwait.Until(t, "a younger blob that nobody holds is gone", collected(other))
 		for _, d := range data {
 			if !n.blobs.Has(sha256.Sum256(d)) {
 				t.Errorf("%s is gone before it is released", d)
@@ -475,7 +476,7 @@ func TestWhatIsUploadedStaysUntilItIsReleased(t *testing.T) {
 		release()
 		release() // is harmless
 		for _, d := range data {
-			eventually(t, "what is released is gone", collected(sha256.Sum256(d)))
+			testwait.Until(t, "what is released is gone", collected(sha256.Sum256(d)))
 		}
 
 		n.disk.full.Store(true)
@@ -499,6 +500,6 @@ func TestANodeStartsFromASnapshotWithAMissingBlob(t *testing.T) {
 			t.Fatal(err)
 		}
 		c.start(n.cfg.Name)
-		eventually(t, "the missing blob", func() bool { return c.nodes[n.cfg.Name].blobs.Has(digestOf(part)) })
+		testwait.Until(t, "the missing blob", func() bool { return c.nodes[n.cfg.Name].blobs.Has(digestOf(part)) })
 	})
 }

@@ -17,6 +17,7 @@ import (
 	walfs "github.com/hashicorp/raft-wal/fs"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // harm changes a file in place.
@@ -174,8 +175,8 @@ func TestFullDiskMayNotLead(t *testing.T) {
 		c.startAll()
 		old := c.leader()
 		full.Store(old.cfg.Name, true)
-		eventually(t, "another leader", func() bool { return !old.Leads() })
-		eventually(t, "a node that is not ready", func() bool { return errors.Is(old.Ready(), ErrFull) })
+		testwait.Until(t, "another leader", func() bool { return !old.Leads() })
+		testwait.Until(t, "a node that is not ready", func() bool { return errors.Is(old.Ready(), ErrFull) })
 		if _, err := old.PutBlob(within(t), []byte("x")); !errors.Is(err, ErrFull) {
 			t.Errorf("blob on a full disk: %v, want an ErrFull", err)
 		}
@@ -183,7 +184,7 @@ func TestFullDiskMayNotLead(t *testing.T) {
 		for name := range c.cfg {
 			full.Store(name, true)
 		}
-		eventually(t, "a full leader that people reach, to make room", func() bool {
+		testwait.Until(t, "a full leader that people reach, to make room", func() bool {
 			for _, n := range c.nodes {
 				if n.Leads() && n.Stats().Full && n.Ready() == nil {
 					return true
@@ -192,7 +193,7 @@ func TestFullDiskMayNotLead(t *testing.T) {
 			return false
 		})
 		full.Clear()
-		eventually(t, "it is ready again", func() bool { return old.Ready() == nil })
+		testwait.Until(t, "it is ready again", func() bool { return old.Ready() == nil })
 	})
 }
 
@@ -352,7 +353,7 @@ func (c *cluster) image(name string) string {
 // remembers waits until a node has written down what is wanted about another one.
 func (c *cluster) remembers(name, about string, is func(peerMemory) bool) {
 	c.t.Helper()
-	eventually(c.t, name+" to write down what it saw of "+about, func() bool {
+	testwait.Until(c.t, name+" to write down what it saw of "+about, func() bool {
 		seen := map[string]peerMemory{}
 		err := readJSON(filepath.Join(c.cfg[name].DataDir, peerMemoryFile), &seen)
 		return err == nil && is(seen[about])
@@ -418,7 +419,7 @@ func TestADiskFromBeforeTheClusterGrewDoesNotLead(t *testing.T) {
 				c.cfg[name] = cfg
 				c.start(name)
 			}
-			eventually(t, "three voters", func() bool {
+			testwait.Until(t, "three voters", func() bool {
 				members, err := c.leader().Members(within(t))
 				return err == nil && len(members) == 3 && !slices.ContainsFunc(members, func(m Member) bool { return !m.Voter })
 			})
@@ -496,7 +497,7 @@ func TestADiskThatWentBackHasNoVote(t *testing.T) {
 			c.start("c", "a")
 			c.experiment("after")
 			c.has("before", "acknowledged", "after")
-			eventually(t, "c to have its vote again", func() bool {
+			testwait.Until(t, "c to have its vote again", func() bool {
 				members, err := c.leader().Members(within(t))
 				return err == nil && !slices.ContainsFunc(members, func(m Member) bool { return !m.Voter })
 			})
@@ -545,7 +546,7 @@ func TestNobodyUsesRaftWithADiskThatWentBack(t *testing.T) {
 				conn.Close()
 				t.Error("b uses raft with a disk that went back")
 			}
-			eventually(t, "the end of raft on c", func() bool { return old.raft.State() == raft.Shutdown })
+			testwait.Until(t, "the end of raft on c", func() bool { return old.raft.State() == raft.Shutdown })
 			c.kill("c")
 			c.start("c", "a")
 			c.experiment("after")

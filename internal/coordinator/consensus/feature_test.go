@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // While a coordinator is of an older version, no command is proposed that it does not know. When the last one is upgraded the
@@ -31,7 +32,7 @@ func TestNewCommandsWaitForTheOldestCoordinator(t *testing.T) {
 			c.leader().fsm.view(func(s *ledger.State) { level = s.Feature() })
 			return level
 		}
-		eventually(t, "a list of all coordinators", func() bool {
+		testwait.Until(t, "a list of all coordinators", func() bool {
 			n := 0
 			c.leader().fsm.view(func(s *ledger.State) { n = len(s.Nodes()) })
 			return n == 3
@@ -40,7 +41,7 @@ func TestNewCommandsWaitForTheOldestCoordinator(t *testing.T) {
 			t.Errorf("a command of level 1 at level %d: %v, want an ErrUnsupported at level 0", level(), err)
 		}
 		announced.Store(newest)
-		eventually(t, "the level of all coordinators", func() bool { return level() == newest })
+		testwait.Until(t, "the level of all coordinators", func() bool { return level() == newest })
 		if out, err := replace(); err != nil || !errors.Is(out.Err, ledger.ErrConflict) { // it is not paused
 			t.Errorf("the command at level %d: %v, %v, want the ledger's answer", level(), out, err)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // script is a log that is being written.
@@ -212,7 +213,7 @@ func TestANodeThatWasAwayIsSoonReady(t *testing.T) {
 		}
 		c.same()
 		for _, n := range c.nodes { // the blobs of the first cuts are nowhere any more
-			eventually(t, "the removal of the first blob", func() bool {
+			testwait.Until(t, "the removal of the first blob", func() bool {
 				if _, err := n.collectOnce(); err != nil {
 					t.Fatal(err)
 				}
@@ -222,7 +223,7 @@ func TestANodeThatWasAwayIsSoonReady(t *testing.T) {
 		for range 2 { // catching up, and after a restart
 			c.start(late)
 			c.same()
-			eventually(t, "all that the state names, and that nothing is missing", func() bool {
+			testwait.Until(t, "all that the state names, and that nothing is missing", func() bool {
 				n := c.nodes[late]
 				return n.blobs.Has(digestOf(part(6))) && n.blobs.Has(digestOf(part(8))) && n.Ready() == nil
 			})
@@ -250,11 +251,11 @@ func TestANodeWithoutALeaderCollectsNothing(t *testing.T) {
 			return !n.blobs.Has(digestOf([]byte("to be named")))
 		}
 		c.net.isolate(n.cfg.Name, true)
-		eventually(t, "no leader", func() bool { name, _ := n.Leader(); return name == "" })
+		testwait.Until(t, "no leader", func() bool { name, _ := n.Leader(); return name == "" })
 		if collected() {
 			t.Error("a blob is gone that the others may have come to name")
 		}
 		c.net.isolate(n.cfg.Name, false)
-		eventually(t, "the blob that nobody names is gone", collected)
+		testwait.Until(t, "the blob that nobody names is gone", collected)
 	})
 }

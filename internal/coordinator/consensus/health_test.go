@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 func TestConfigSaysWhatIsWrong(t *testing.T) {
@@ -74,7 +75,7 @@ func TestStoppingWaitsForWhatRaftHasToAnswer(t *testing.T) {
 			t.Fatalf("a request without an answer: %v, want an ErrUncertain", err)
 		}
 		go n.stop(exitTemporary, errStaleLogEnd)
-		eventually(t, "nothing new is taken in", func() bool { return n.ctx.Err() != nil })
+		testwait.Until(t, "nothing new is taken in", func() bool { return n.ctx.Err() != nil })
 		if state := n.raft.State(); state == raft.Shutdown {
 			t.Error("raft is stopped before it has answered")
 		}

@@ -17,6 +17,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -24,24 +25,11 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 // patience is how long a test waits for what must come.
 const patience = 20 * time.Second
 
-// pollEvery is the time between two checks of a condition.
-const pollEvery = 10 * time.Millisecond
-
 func within(t testing.TB) context.Context {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	t.Cleanup(cancel)
 	return ctx
-}
-
-// eventually polls until cond holds.
-func eventually(t testing.TB, what string, cond func() bool) {
-	t.Helper()
-	for end := time.Now().Add(patience); !cond(); time.Sleep(pollEvery) {
-		if time.Now().After(end) {
-			t.Fatalf("%v without: %s", patience, what)
-		}
-	}
 }
 
 // network is how the nodes of a test reach each other; links can be cut.
@@ -260,7 +248,7 @@ func (c *cluster) kill(name string) {
 func (c *cluster) leader() *Node {
 	c.t.Helper()
 	var leader *Node
-	eventually(c.t, "a leader", func() bool {
+	testwait.Until(c.t, "a leader", func() bool {
 		for _, n := range c.nodes {
 			if n.Leads() && n.raft.VerifyLeader().Error() == nil {
 				leader = n
@@ -299,7 +287,7 @@ func (c *cluster) must(exp ledger.ID, cmd ledger.Command) (outcome ledger.Outcom
 // same waits until all running nodes are in the same state.
 func (c *cluster) same() {
 	c.t.Helper()
-	eventually(c.t, "equal states", func() bool {
+	testwait.Until(c.t, "equal states", func() bool {
 		digests := map[ledger.Digest]bool{}
 		for _, n := range c.nodes {
 			n.fsm.view(func(s *ledger.State) { digests[s.Digest()] = true })

@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // TestAReignBeginsWheneverRaftLeads has leadership on its way to a node that never takes it, and raft refuses entries meanwhile.
@@ -29,7 +30,7 @@ func TestAReignBeginsWheneverRaftLeads(t *testing.T) {
 			t.Fatal(err)
 		}
 		var transfer raft.Future
-		eventually(t, "an entry that is refused because leadership is being handed over", func() bool {
+		testwait.Until(t, "an entry that is refused because leadership is being handed over", func() bool {
 			if transfer == nil || n.Leads() && n.raft.VerifyLeader().Error() == nil {
 				transfer = n.raft.LeadershipTransferToServer("nobody", nobody)
 			}
@@ -44,7 +45,7 @@ func TestAReignBeginsWheneverRaftLeads(t *testing.T) {
 		if err := transfer.Error(); err == nil {
 			t.Fatal("leadership went to nobody")
 		}
-		eventually(t, "a new leadership of who leads all the time", n.Leads)
+		testwait.Until(t, "a new leadership of who leads all the time", n.Leads)
 		c.experiment("y")
 		c.has("x", "y")
 	})

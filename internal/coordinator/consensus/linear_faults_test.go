@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // injector makes the faults of a history, one at a time, in a cluster of the nodes a, b and c.
@@ -95,7 +97,7 @@ func (h *injector) copyOrRestoreDisk(name string) (back bool) {
 // awaitVote waits until a node whose disk went back is a voter. It restarts the node when that has noticed the loss, as a supervisor would.
 func (h *injector) awaitVote(name string) {
 	ctx := within(h.t)
-	eventually(h.t, "a vote for "+name+", whose disk went back", func() bool {
+	testwait.Until(h.t, "a vote for "+name+", whose disk went back", func() bool {
 		select {
 		case err := <-h.nodes[name].Fatal():
 			if !errors.Is(err, ErrWentBack) {

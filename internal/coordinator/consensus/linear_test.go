@@ -16,6 +16,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 const (
@@ -121,7 +122,7 @@ func record(t *testing.T, c *cluster, seed uint64, operations int64, view func(C
 			}
 		}
 		h.strike(func() { order(afterFault, func() {}) })
-		eventually(t, "the operations after a fault", func() bool { return count.Load() == ordered })
+		testwait.Until(t, "the operations after a fault", func() bool { return count.Load() == ordered })
 	}
 	stop()
 	for _, r := range recorded {

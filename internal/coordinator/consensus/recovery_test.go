@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/backups"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // compacting starts three nodes at a feature level. Their snapshots leave one entry of the log, and they know the experiment x.
@@ -70,7 +71,7 @@ func (c *cluster) restartAfter(n *Node, reason error) {
 // healthy waits until all running nodes are ready voters in the same state, which has the experiments.
 func (c *cluster) healthy(names ...string) {
 	c.t.Helper()
-	eventually(c.t, "ready voters", func() bool {
+	testwait.Until(c.t, "ready voters", func() bool {
 		for _, n := range c.nodes {
 			if n.Ready() != nil || !allVote(n) {
 				return false
@@ -101,7 +102,7 @@ func (c *cluster) depose() (deposed *Node) {
 	for i := range 12 {
 		go deposed.Apply(within(c.t), ledger.ID{byte(i + 1)}, createExperiment(fmt.Sprint("never-", i)))
 	}
-	eventually(c.t, "the end of the leadership", func() bool { return !deposed.Leads() })
+	testwait.Until(c.t, "the end of the leadership", func() bool { return !deposed.Leads() })
 	c.experiment("p")
 	c.experiment("q")
 	c.snapshot(c.leader())

@@ -130,6 +130,9 @@ func (s *simulation) supervise() {
 	}
 }
 
+// pollEvery is the time between two checks of a condition.
+const pollEvery = 10 * time.Millisecond
+
 // until supervises the nodes until a condition holds or the time is over, and reports whether it holds.
 func (s *simulation) until(limit time.Duration, cond func() bool) bool {
 	for end := time.Now().Add(limit); ; time.Sleep(pollEvery) {

@@ -8,6 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // killAndRemove removes a member, which never learns of it.
@@ -35,7 +36,7 @@ func TestANodeVotesForAMemberWhoseJoiningItMissed(t *testing.T) {
 		if err := c.ask(func(n *Node) error { return n.Promote(within(t), "d") }); err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "the removal of b", func() bool {
+		testwait.Until(t, "the removal of b", func() bool {
 			leader := c.leader()
 			if leader.cfg.Name == "b" {
 				_ = leader.Transfer(within(t), "c") // or at the next attempt
@@ -65,7 +66,7 @@ func TestARemovedMemberGetsNoVoteAndRaisesNoTerm(t *testing.T) {
 		c.kill("b")
 		c.start("c")
 		voter, removed := c.nodes["a"], c.nodes["c"]
-		eventually(t, "two candidates", func() bool { return voter.raft.State() == raft.Candidate && removed.raft.State() == raft.Candidate })
+		testwait.Until(t, "two candidates", func() bool { return voter.raft.State() == raft.Candidate && removed.raft.State() == raft.Candidate })
 
 		var last raft.Log
 		if err := removed.journal.GetLog(removed.raft.LastIndex(), &last); err != nil {
@@ -76,7 +77,7 @@ func TestARemovedMemberGetsNoVoteAndRaisesNoTerm(t *testing.T) {
 		transport, to := removed.transport.(filteredTransport), raft.ServerAddress(voter.address)
 		var preVote raft.RequestPreVoteResponse
 		var vote raft.RequestVoteResponse
-		eventually(t, "answers to both requests", func() bool {
+		testwait.Until(t, "answers to both requests", func() bool {
 			return errors.Join(
 				transport.RequestPreVote("a", to, &raft.RequestPreVoteRequest{RPCHeader: header, Term: term, LastLogTerm: last.Term, LastLogIndex: last.Index}, &preVote),
 				transport.RequestVote("a", to, &raft.RequestVoteRequest{RPCHeader: header, Term: term, LastLogTerm: last.Term, LastLogIndex: last.Index}, &vote),

@@ -13,11 +13,11 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
 	"github.com/kelvin-ebm/kelvin/internal/support/owner"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -49,15 +49,6 @@ func joining(t *testing.T, name, peer string) *logged {
 	return log
 }
 
-func pollUntil(t *testing.T, what string, is func() bool) {
-	t.Helper()
-	for late := time.Now().Add(time.Minute); !is(); time.Sleep(10 * time.Millisecond) {
-		if time.Now().After(late) {
-			t.Fatalf("not within a minute: %s", what)
-		}
-	}
-}
-
 func TestOnlyTheOwnersCoordinatorsJoin(t *testing.T) {
 	dir := t.TempDir()
 	at, stop := serving(t, dir)
@@ -66,7 +57,7 @@ func TestOnlyTheOwnersCoordinatorsJoin(t *testing.T) {
 	joining(t, "own", at.Peer)
 	asAnotherUser(t)
 	log := joining(t, "neighbour", at.Peer)
-	pollUntil(t, "the neighbour is told why", func() bool { return strings.Contains(log.String(), owner.ErrStranger.Error()) })
+	testwait.Until(t, "the neighbour is told why", func() bool { return strings.Contains(log.String(), owner.ErrStranger.Error()) })
 
 	// The port itself refuses those who do not check whom they have reached: earlier programs, and TLS with another secret.
 	theirs, err := owner.New().TLS()
@@ -88,7 +79,7 @@ func TestOnlyTheOwnersCoordinatorsJoin(t *testing.T) {
 		}
 		conn.Close()
 	}
-	pollUntil(t, "the members are a and own", func() bool {
+	testwait.Until(t, "the members are a and own", func() bool {
 		members, err := client.Members(t.Context())
 		return err == nil && len(members.Items) == 2 && members.Items[0].Name == "a" && members.Items[1].Name == "own"
 	})

@@ -3,6 +3,8 @@ package transport
 import (
 	"context"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 func TestAConnectionFollowsTheLeader(t *testing.T) {
@@ -19,7 +21,7 @@ func TestAConnectionFollowsTheLeader(t *testing.T) {
 		leader := startServer(t, ServerOptions{Listen: "127.0.0.1:0"})
 		lead(t, leader)
 		c := follow(t, apart, leader)
-		eventually(t, "the move", func() bool { return c.ServerID() == leader.nats.ID() })
+		testwait.Until(t, "the move", func() bool { return c.ServerID() == leader.nats.ID() })
 	})
 	t.Run("to the server that it names first", func(t *testing.T) {
 		t.Parallel()
@@ -29,6 +31,6 @@ func TestAConnectionFollowsTheLeader(t *testing.T) {
 		if err := c.SetServers(servers[1].URL() + "," + servers[0].URL()); err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "the move", func() bool { return c.ServerID() == servers[1].nats.ID() })
+		testwait.Until(t, "the move", func() bool { return c.ServerID() == servers[1].nats.ID() })
 	})
 }

@@ -20,11 +20,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/certs"
 	"github.com/nats-io/jwt/v2"
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nkeys"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/certs"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
 // selfSigned returns the configuration of a server with a certificate for the loopback address, and of a client that trusts it.
@@ -251,20 +253,6 @@ func freeAddress(t *testing.T) string {
 	return l.Addr().String()
 }
 
-// eventually polls a condition.
-func eventually(t *testing.T, what string, ok func() bool) {
-	t.Helper()
-	tick := time.NewTicker(5 * time.Millisecond)
-	defer tick.Stop()
-	for ctx := within(t); !ok(); {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			t.Fatalf("%s: not within %v", what, limit)
-		}
-	}
-}
-
 // startCluster starts n servers that all have the same list of routes, and waits until each has reached all others.
 func startCluster(t *testing.T, n int, o ServerOptions, c Cluster) []*Server {
 	t.Helper()
@@ -280,7 +268,7 @@ func startCluster(t *testing.T, n int, o ServerOptions, c Cluster) []*Server {
 		servers[i] = startServer(t, one)
 	}
 	for _, s := range servers {
-		eventually(t, "routes", func() bool { return s.Peers() == n-1 })
+		testwait.Until(t, "routes", func() bool { return s.Peers() == n-1 })
 	}
 	return servers
 }
@@ -341,7 +329,7 @@ func TestServersOfAClusterDie(t *testing.T) {
 	}
 	repeat := func(subject string, want error) {
 		t.Helper()
-		eventually(t, fmt.Sprintf("%s: %v", subject, want), func() bool {
+		testwait.Until(t, fmt.Sprintf("%s: %v", subject, want), func() bool {
 			err := ask(subject, 0, 100*time.Millisecond)
 			if err != nil && !errors.Is(err, ErrNoResponders) && !errors.Is(err, ErrDisconnected) && !errors.Is(err, context.DeadlineExceeded) {
 				t.Fatalf("%s: %v", subject, err)
@@ -372,7 +360,7 @@ func TestServersOfAClusterDie(t *testing.T) {
 	flying.Wait()
 	repeat(x, nil)
 	repeat(y, ErrNoResponders)
-	eventually(t, "the last server is alone", func() bool { return third.Peers() == 0 })
+	testwait.Until(t, "the last server is alone", func() bool { return third.Peers() == 0 })
 	if n := asker.Counts().Disconnects; n != 1 {
 		t.Errorf("the asker lost %d servers, want its own", n)
 	}
@@ -393,18 +381,18 @@ func TestServersComeBack(t *testing.T) {
 	}
 	first, second := start("a", a), start("b", b)
 	defer first.Close()
-	eventually(t, "routes", func() bool { return first.Peers() == 1 && second.Peers() == 1 })
+	testwait.Until(t, "routes", func() bool { return first.Peers() == 1 && second.Peers() == 1 })
 	second.Close()
-	eventually(t, "the other is gone", func() bool { return first.Peers() == 0 })
+	testwait.Until(t, "the other is gone", func() bool { return first.Peers() == 0 })
 	second = start("b", b)
 	defer second.Close()
-	eventually(t, "the other is back", func() bool { return first.Peers() == 1 && second.Peers() == 1 })
+	testwait.Until(t, "the other is back", func() bool { return first.Peers() == 1 && second.Peers() == 1 })
 	if second.Routes() != b || startServer(t, ServerOptions{}).Routes() != "" {
 		t.Errorf("routes at %q, want %q, and nowhere for a single server", second.Routes(), b)
 	}
 	asker, answerer := dial(t, Options{Server: first}), dial(t, Options{Server: second})
 	serve(t, answerer, "x", ServeOptions{Handler: echo})
-	eventually(t, "an answer", func() bool {
+	testwait.Until(t, "an answer", func() bool {
 		_, err := asker.Request(within(t), "x", boundMessage(0))
 		return err == nil
 	})
@@ -472,7 +460,7 @@ func TestStrangeServersStayOut(t *testing.T) {
 	servers := startCluster(t, 2, ServerOptions{Log: to}, Cluster{TLS: mutual})
 	asker, answerer := dial(t, Options{Server: servers[0]}), dial(t, Options{Server: servers[1]})
 	serve(t, answerer, "x", ServeOptions{Handler: echo})
-	eventually(t, "an answer over TLS", func() bool {
+	testwait.Until(t, "an answer over TLS", func() bool {
 		_, err := asker.Request(within(t), "x", boundMessage(0))
 		return err == nil
 	})
@@ -498,7 +486,7 @@ func TestStrangeServersStayOut(t *testing.T) {
 			peers := server.Peers()
 			tc.cluster.Name, tc.cluster.Listen, tc.cluster.Routes = "test", "127.0.0.1:0", []string{server.Routes()}
 			startServer(t, ServerOptions{Name: "stranger", Listen: "127.0.0.1:0", Cluster: &tc.cluster, Log: to})
-			eventually(t, tc.says, func() bool { return strings.Contains(said.String(), tc.says) })
+			testwait.Until(t, tc.says, func() bool { return strings.Contains(said.String(), tc.says) })
 			// The foreign server itself counts the route until it learns that it is refused.
 			if server.Peers() != peers {
 				t.Errorf("the server has %d peers, want %d as before", server.Peers(), peers)
