@@ -3,12 +3,12 @@ package cli
 import (
 	"encoding/json"
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -95,7 +95,7 @@ func numbersIn(flag, text string, dim int) ([]float64, error) {
 			out = append(out, v)
 		}
 	}
-	if slices.ContainsFunc(out, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
+	if !stats.AllFinite(out) {
 		return nil, console.FlagErrorf("--"+flag, "%s, want finite numbers", text)
 	}
 	if len(out) != 1 && (dim > 0 && len(out) != dim || len(out) == 0) {

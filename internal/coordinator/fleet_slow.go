@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 )
 
@@ -94,8 +95,7 @@ func (s *slowCards) expected(id string, busy map[string]float64) float64 {
 			shares = append(shares, share*max(1, float64(s.units[id])/float64(s.units[other])))
 		}
 	}
-	slices.Sort(shares)
-	return shares[len(shares)/2]
+	return stats.Median(shares)
 }
 
 // Slow returns the replicas, in order, whose GPUs have been much slower than those of the others for the last half minute.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
@@ -27,7 +28,7 @@ func (t *Trainer) Cut() (checkpoint.Cut, error) {
 		name string
 		v    []float32
 	}{{"parameter", st.Theta}, {"coordinate of a chain", st.Live}, {"coordinate in the replay buffer", st.Pool}} {
-		if i := slices.IndexFunc(part.v, bad); i >= 0 {
+		if i := slices.IndexFunc(part.v, stats.IsNotFinite); i >= 0 {
 			return checkpoint.Cut{}, &NonFiniteError{t.step, fmt.Sprintf("%s (number %d)", part.name, i), float64(part.v[i])}
 		}
 	}
@@ -74,7 +75,7 @@ func (t *Trainer) Cut() (checkpoint.Cut, error) {
 		add(cuts.Named("column_start", &meta.Buffer.Start))
 		meta.Buffer.Start = nil
 	}
-	if e := t.explored; e.Steps > 0 && !slices.ContainsFunc(e.Accept, bad) { // JSON has no NaN, and a cut must not fail because of the metrics
+	if e := t.explored; e.Steps > 0 && stats.AllFinite(e.Accept) { // JSON has no NaN, and a cut must not fail because of the metrics
 		e.Accept = slices.Clone(e.Accept)
 		meta.Explored = &e
 	}

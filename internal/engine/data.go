@@ -8,6 +8,7 @@ import (
 	"runtime"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
@@ -441,7 +442,7 @@ func (t *DataTrainer) Cut() (checkpoint.Cut, error) {
 	if err != nil {
 		return checkpoint.Cut{}, err
 	}
-	if i := slices.IndexFunc(st.Theta, bad); i >= 0 {
+	if i := slices.IndexFunc(st.Theta, stats.IsNotFinite); i >= 0 {
 		return checkpoint.Cut{}, &NonFiniteError{t.step, fmt.Sprintf("parameter (number %d)", i), float64(st.Theta[i])}
 	}
 	raw, err := json.Marshal(t.meta())

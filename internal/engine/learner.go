@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -102,7 +102,7 @@ var placeOf = map[string]string{"energy_data": "mean energy of the data", "energ
 func (r *Result) notFinite(step int) *NonFiniteError {
 	for i := range r.packed {
 		at := (i + 2) % len(r.packed) // the parts come first
-		if !bad(r.packed[at]) {
+		if stats.IsFinite(r.packed[at]) {
 			continue
 		}
 		name := "part of the loss"
@@ -118,6 +118,3 @@ func (r *Result) notFinite(step int) *NonFiniteError {
 	}
 	return nil
 }
-
-// bad reports whether a number is not finite.
-func bad[T float32 | float64](v T) bool { return math.IsNaN(float64(v)) || math.IsInf(float64(v), 0) }

@@ -9,6 +9,7 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 	"github.com/gomlx/gomlx/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/potts"
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -207,7 +208,7 @@ func LogZByEnumerationContext(ctx context.Context, b *backend.Backend, spec Spec
 		}
 		for _, v := range e {
 			switch {
-			case bad(v):
+			case !stats.IsFinite(v):
 				return fmt.Errorf("engine: enumeration: an energy is %v, want finite ones", v)
 			case v < low:
 				sum, low = float64(sum*math.Exp(v-low))+1, v

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gomlx/gomlx/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -276,7 +277,7 @@ func TestEnergiesThatAreNotFinite(t *testing.T) {
 			}
 			adapt(t, s, 64)
 			r := round(t, s, RoundOptions{Scans: 400}, nil)
-			if r.Restarts == 0 || slices.ContainsFunc(r.RhoV, bad) || r.NonFinite == 0 {
+			if r.Restarts == 0 || slices.ContainsFunc(r.RhoV, stats.IsNotFinite) || r.NonFinite == 0 {
 				t.Errorf("E = %g: %d restarts, ρ_V %v, %d non-finite ratios", beyond, r.Restarts, r.RhoV, r.NonFinite)
 			}
 			if math.IsInf(beyond, 1) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -136,7 +137,7 @@ func (t *Trainer) redrawStarts(theta, rows []float32, columns int) (redrawn bool
 		energies, err := t.theta.EnergiesUnder(theta, backend.To32(x))
 		ok := make([]bool, len(energies))
 		for i, e := range energies {
-			ok[i] = !bad(e)
+			ok[i] = stats.IsFinite(e)
 		}
 		return ok, err
 	}

@@ -5,6 +5,7 @@ import (
 	"hash/crc32"
 	"math"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -29,13 +30,13 @@ func (c *correlations) add(before, after []float64) {
 		a, b := before[k*n:(k+1)*n], after[k*n:(k+1)*n]
 		meanA, meanB, pairs := 0.0, 0.0, 0
 		for i := range a {
-			if !bad(a[i]) && !bad(b[i]) {
+			if stats.IsFinite(a[i]) && stats.IsFinite(b[i]) {
 				meanA, meanB, pairs = meanA+a[i], meanB+b[i], pairs+1
 			}
 		}
 		meanA, meanB = meanA/float64(pairs), meanB/float64(pairs)
 		for i := range a {
-			if bad(a[i]) || bad(b[i]) {
+			if !stats.IsFinite(a[i]) || !stats.IsFinite(b[i]) {
 				continue
 			}
 			da, db := a[i]-meanA, b[i]-meanB

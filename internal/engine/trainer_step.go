@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -130,7 +131,7 @@ func (t *Trainer) findLost(fault *NonFiniteError) {
 		return
 	}
 	target := live[(t.cfg.Spec.rows()-t.Chains())*t.Dim():]
-	if i := slices.IndexFunc(target, bad); i >= 0 {
+	if i := slices.IndexFunc(target, stats.IsNotFinite); i >= 0 {
 		fault.Place += fmt.Sprintf(" (chain %d of rung %d is at %v)", i/t.Dim(), t.Rungs()-1, target[i])
 	}
 }
@@ -163,7 +164,7 @@ func (t *Trainer) scanWith(given *buffer.Plan, endsStep bool) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	t.strange = t.strange || r.NonFinite > 0 || slices.ContainsFunc(r.V[min(t.cfg.Spec.drawn(), len(r.V)):], bad)
+	t.strange = t.strange || r.NonFinite > 0 || !stats.AllFinite(r.V[min(t.cfg.Spec.drawn(), len(r.V)):])
 	return r, t.sweep(r, plan, given == nil)
 }
 

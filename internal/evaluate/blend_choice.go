@@ -10,6 +10,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -156,7 +157,7 @@ func measureV(l engine.Learner, x []float32, logQ []float64) ([]float64, error) 
 	if err != nil {
 		return nil, err
 	}
-	if i := slices.IndexFunc(energies, func(energy float64) bool { return math.IsNaN(energy) || math.IsInf(energy, 0) }); i >= 0 {
+	if i := slices.IndexFunc(energies, stats.IsNotFinite); i >= 0 {
 		return nil, fmt.Errorf("the network has the energy %g at draw %d", energies[i], i)
 	}
 	floats.Add(energies, logQ)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/probes"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
@@ -276,7 +277,7 @@ func SampleEnergy(ctx context.Context, b *backend.Backend, e models.Energy, opts
 	if !hosted && out.Round != nil {
 		opts.checkChains(out.Round, out.X, out.Energy, e.Dim())
 	}
-	if i := slices.IndexFunc(out.Energy, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }); i >= 0 {
+	if i := slices.IndexFunc(out.Energy, stats.IsNotFinite); i >= 0 {
 		return nil, fmt.Errorf("sample %d is where the energy is %v, outside of its distribution: no samples; use a sampler with a Metropolis test, such as mala, which stays inside", i, out.Energy[i])
 	}
 	if err := opts.refuseWrongSamples(out.Round); err != nil {

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
@@ -164,8 +165,7 @@ func (t *temperer) startingPoints(ctx context.Context, target []float32, z *temp
 		if err != nil {
 			return nil, "", err
 		}
-		slices.Sort(energy)
-		if energy[len(energy)/2] <= slices.Max(reached) {
+		if stats.Median(energy) <= slices.Max(reached) {
 			return farAndNear(rows, target, s.Dim(), cfg.Spec.Chains/2, cfg.Spec.Seed), tempering.FromData, nil
 		}
 	}

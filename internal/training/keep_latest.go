@@ -2,7 +2,8 @@ package training
 
 import (
 	"math"
-	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // This file has the rule of train.keep_latest.
@@ -56,7 +57,7 @@ func (c check) findMedianGap() float64 {
 	if len(c.batches) == 0 {
 		return c.gap
 	}
-	return c.gap + slices.Sorted(slices.Values(c.batches))[len(c.batches)/2]
+	return c.gap + stats.Median(c.batches)
 }
 
 // seeLatest reports whether the weights of a check are kept: unless they overfit. A short ladder may miss a mode, and its likelihood is

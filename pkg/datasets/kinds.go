@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 )
 
@@ -256,7 +257,7 @@ var (
 // arePoints reports whether there are points, all finite and of one dimension.
 func arePoints(points [][]float64) bool {
 	for _, p := range points {
-		if len(p) == 0 || len(p) != len(points[0]) || slices.ContainsFunc(p, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
+		if len(p) == 0 || len(p) != len(points[0]) || !stats.AllFinite(p) {
 			return false
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 
@@ -102,7 +103,7 @@ func TrainClassifierFrom(rows Rows, labels []int, classes int, o ClassifierOptio
 			for k, i := range batch {
 				batch[k] = training[i]
 			}
-			batchX, batchLabels := c.scaled(rows.block(batch)), pick(labels, batch)
+			batchX, batchLabels := c.scaled(rows.block(batch)), stats.Pick(labels, batch)
 			if loss := c.gradient(grad, batchX, batchLabels); math.IsNaN(loss) || math.IsInf(loss, 0) {
 				return fail(fmt.Errorf("epoch %d: the loss is %g, use a smaller learning rate", epoch, loss))
 			}
@@ -217,14 +218,6 @@ func (c *Classifier) scaled(rows []float64) *mat.Dense {
 	return mat.NewDense(len(rows)/c.dim, c.dim, out)
 }
 
-func pick(labels, rows []int) []int {
-	out := make([]int, len(rows))
-	for k, i := range rows {
-		out[k] = labels[i]
-	}
-	return out
-}
-
 // layers are views of a flat vector of parameters, or of their gradient.
 func (c *Classifier) layers(flat []float64) (w1 *mat.Dense, b1 []float64, w2 *mat.Dense, b2 []float64) {
 	cut := func(n int) []float64 {
@@ -272,7 +265,7 @@ func (c *Classifier) measure(rows Rows, labels, of []int) (loss, accuracy float6
 	right := 0
 	for part := range slices.Chunk(of, max(1, atOnce/c.dim)) {
 		_, logits := c.forward(c.scaled(rows.block(part)))
-		for k, label := range pick(labels, part) {
+		for k, label := range stats.Pick(labels, part) {
 			row := logits.RawRowView(k)
 			loss += (floats.LogSumExp(row) - row[label]) / float64(len(of))
 			if floats.MaxIdx(row) == label {

@@ -9,11 +9,11 @@ import (
 	"math"
 	"math/bits"
 	"runtime"
-	"slices"
 	"sync"
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
@@ -332,8 +332,7 @@ func Diversify(space states.Space, data []uint8, weights []float64, samples []ui
 		}
 		distances[i] = float64(nearest) / float64(sites)
 	}
-	slices.Sort(distances)
-	out.Nearest, out.Copies = distances[len(distances)/2], float64(copies)/float64(out.Compared)
+	out.Nearest, out.Copies = stats.Median(distances), float64(copies)/float64(out.Compared)
 	return out, nil
 }
 

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/plot"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // FilledColumn is a column of a table in which some cells were filled.
@@ -28,7 +30,7 @@ func FilledCells(title, subtitle string, columns ...FilledColumn) (*Figure, erro
 		if n := len(c.Values); len(c.Filled) != n || len(c.Lower) != len(c.Upper) || c.Lower != nil && len(c.Lower) != n {
 			return nil, fmt.Errorf("plots: filled cells: %s: %d values, %d marks and %d intervals, want as many", c.Name, n, len(c.Filled), len(c.Lower))
 		}
-		shown := slices.DeleteFunc(slices.Concat(c.Values, c.Lower, c.Upper), func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) })
+		shown := slices.DeleteFunc(slices.Concat(c.Values, c.Lower, c.Upper), stats.IsNotFinite)
 		if len(shown) == 0 {
 			shown = []float64{0}
 		}

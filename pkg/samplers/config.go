@@ -10,6 +10,7 @@ import (
 
 	. "github.com/gomlx/gomlx/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/integrators"
 	"github.com/kelvin-ebm/kelvin/pkg/interpolants"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
@@ -273,7 +274,7 @@ func (c Config) validateKernel(kind kinds.Description) (errs []error) {
 	}
 	check("integrator", slices.Contains(integrators.SDENames(), c.Integrator), fmt.Sprintf("%q", c.Integrator), "one of "+strings.Join(integrators.SDENames(), ", "))
 	check("clamp", len(c.Clamp) == 0 || len(c.Clamp) == 2 && c.Clamp[0] < c.Clamp[1], c.Clamp, "[lo, hi] with lo < hi")
-	check("box", len(c.Box) == 0 || len(c.Box) == 2 && c.Box[0] < c.Box[1] && finite(c.Box), c.Box, "[lo, hi] with lo < hi, both finite")
+	check("box", len(c.Box) == 0 || len(c.Box) == 2 && c.Box[0] < c.Box[1] && stats.AllFinite(c.Box), c.Box, "[lo, hi] with lo < hi, both finite")
 	if kind.Has("clamp") && len(c.Clamp) > 0 && len(c.Box) > 0 {
 		errs = append(errs, errors.New("box: set together with clamp, want one of them"))
 	}

@@ -13,6 +13,7 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 	"github.com/gomlx/gomlx/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -258,7 +259,7 @@ func Run(ctx context.Context, b *backend.Backend, o RunOptions) (*Trace, error) 
 		return nil, fmt.Errorf("samplers: %s: %w", o.Sampler.Kind, err)
 	}
 	for row := range slices.Chunk(t.X, t.Dim) {
-		if !finite(row) {
+		if !stats.AllFinite(row) {
 			t.Lost++
 		}
 	}
@@ -302,10 +303,6 @@ func (o RunOptions) key(call int) *tensors.Tensor {
 }
 
 func (o RunOptions) weights(theta *Node) []*Node { return models.Unpack(o.Network, theta) }
-
-func finite(x []float64) bool {
-	return !slices.ContainsFunc(x, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) })
-}
 
 // lay reorders stored values from [kept][chains·width] to [chains, kept, width].
 func lay(kept [][]float64, chains, width int) []float64 {

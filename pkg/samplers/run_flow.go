@@ -10,6 +10,7 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 	"github.com/gomlx/gomlx/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/integrators"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -75,7 +76,7 @@ func (o RunOptions) flow(ctx context.Context, b *backend.Backend, t *Trace) (err
 			at = times[0] + times[len(times)-1] - at
 		}
 		for row := range t.Chains {
-			if !finite(values[row*t.Dim : (row+1)*t.Dim]) {
+			if !stats.AllFinite(values[row*t.Dim : (row+1)*t.Dim]) {
 				if t.NonFinite == 0 {
 					t.FirstStep, t.FirstChain = to, row
 				}

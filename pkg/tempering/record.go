@@ -128,7 +128,7 @@ type Histogram struct {
 func (r *Record) Histograms(bins int) []Histogram {
 	out := make([]Histogram, r.rungs)
 	for k, sorted := range r.sortedRungs() {
-		v := slices.DeleteFunc(slices.Clone(sorted), func(x float64) bool { return math.IsNaN(x) || math.IsInf(x, 0) })
+		v := slices.DeleteFunc(slices.Clone(sorted), stats.IsNotFinite)
 		if tail := len(v) / 200; len(v) > 0 {
 			lo, hi := v[tail], v[len(v)-1-tail]
 			out[k] = Histogram{lo, hi, diagnostics.Histogram(v, lo, hi, bins)}

@@ -9,6 +9,7 @@ import (
 	"github.com/gomlx/compute/shapes"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // task is a part of a program: operations on whole arrays, a fused loop that runs by blocks of rows, or a Go function.
@@ -233,7 +234,7 @@ func (e *emitter) joinedVectors(nodes []*node) int {
 			continue
 		}
 		dims, _ := e.rowDims(n.in[0])
-		if size(pickDims(dims, n.attributes.(productAttributes).summed[0])) > 1 {
+		if size(stats.Pick(dims, n.attributes.(productAttributes).summed[0])) > 1 {
 			return tokenVectors
 		}
 	}

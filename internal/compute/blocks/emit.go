@@ -6,6 +6,7 @@ import (
 	"github.com/gomlx/compute"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // value is the result of an operation in a block. Its numbers for a row have the order of the graph's array with the dimensions dims, in
@@ -341,7 +342,7 @@ func (e *emitter) biased(product, bias *node) bool {
 	}
 	_, x := e.rowDims(product.in[0])
 	_, y := e.rowDims(product.in[1])
-	outputs := product.in[1].shape.Size() / size(pickDims(product.in[1].shape.Dimensions, product.attributes.(productAttributes).summed[1]))
+	outputs := product.in[1].shape.Size() / size(stats.Pick(product.in[1].shape.Dimensions, product.attributes.(productAttributes).summed[1]))
 	last := bias.shape.Dimensions
 	return x >= 0 && y < 0 && bias.shape.Size() == outputs && len(last) > 0 && last[len(last)-1] == outputs
 }

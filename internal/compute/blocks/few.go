@@ -6,6 +6,8 @@ import (
 	"github.com/gomlx/compute"
 	"github.com/gomlx/compute/dtypes"
 	"github.com/gomlx/compute/shapes"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // maxFewProducts is the largest number of multiplications for [compiler.fewProducts]; they take 0.1 ms.
@@ -13,7 +15,7 @@ const maxFewProducts = 1 << 16
 
 // areFew reports whether a matrix product is so small that plain Go is fast enough.
 func areFew(n *node) bool {
-	return n.shape.DType == dtypes.Float32 && n.shape.Size()*size(pickDims(n.in[0].shape.Dimensions, n.attributes.(productAttributes).summed[0])) <= maxFewProducts
+	return n.shape.DType == dtypes.Float32 && n.shape.Size()*size(stats.Pick(n.in[0].shape.Dimensions, n.attributes.(productAttributes).summed[0])) <= maxFewProducts
 }
 
 // fewProducts computes a small matrix product for which there is no fused loop. It adds in order.
@@ -23,7 +25,7 @@ func (c *compiler) fewProducts(n *node) {
 	var batch, free, summed [2][]int32 // places relative to each other
 	for side, x := range n.in {
 		dims := x.shape.Dimensions
-		along := func(axes []int) []int32 { return walk(pickDims(dims, axes), pickDims(strides(dims), axes), 0) }
+		along := func(axes []int) []int32 { return walk(stats.Pick(dims, axes), stats.Pick(strides(dims), axes), 0) }
 		in[side], batch[side], free[side], summed[side] = c.whole(x), along(at.batch[side]), along(freeAxes(n, side)), along(at.summed[side])
 	}
 	c.then(func(f *frame) error {

@@ -6,6 +6,7 @@ import (
 	"github.com/gomlx/compute"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // freeAxes returns the axes of an operand that a product neither sums over nor pairs.
@@ -46,7 +47,7 @@ func (e *emitter) product(n *node, dims []int, bias *node) value {
 	// The rows that share weights come first, then the axes that are summed over.
 	free := freeAxes(n, side)
 	v = e.ordered(v, append(slices.Clone(free), p.summed[side]...))
-	inputs := size(pickDims(w.shape.Dimensions, p.summed[1-side]))
+	inputs := size(stats.Pick(w.shape.Dimensions, p.summed[1-side]))
 	times := v.features() / inputs
 	outputs := w.shape.Size() / inputs
 	panels := (outputs + lanes.Panel - 1) / lanes.Panel
@@ -105,7 +106,7 @@ func (e *emitter) packed(w *node, outputs, inputs []int) ref {
 			by[i] = step[a]
 		}
 		ordered := e.temporary(4 * w.shape.Size())
-		e.rearranged(ordered, from, walk(pickDims(dims, order), by, 0))
+		e.rearranged(ordered, from, walk(stats.Pick(dims, order), by, 0))
 		from, stepO, stepI = ordered, k, 1
 	}
 	r := e.temporary(4 * ((n + lanes.Panel - 1) / lanes.Panel * lanes.Panel) * k)

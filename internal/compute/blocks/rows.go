@@ -7,6 +7,7 @@ import (
 	"github.com/gomlx/compute/dtypes"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // standing describes how an operation uses the rows of a family.
@@ -153,7 +154,7 @@ func work(n *node) float64 {
 	numbers := float64(n.shape.Size())
 	switch n.op {
 	case compute.OpTypeDotGeneral:
-		return numbers * float64(size(pickDims(n.in[0].shape.Dimensions, n.attributes.(productAttributes).summed[0]))) / perNanosecond
+		return numbers * float64(size(stats.Pick(n.in[0].shape.Dimensions, n.attributes.(productAttributes).summed[0]))) / perNanosecond
 	case compute.OpTypeReshape, compute.OpTypeTranspose, compute.OpTypeSlice, compute.OpTypeReverse, compute.OpTypePad, compute.OpTypeConcatenate, compute.OpTypeGather:
 		return 0
 	case compute.OpTypeBroadcastInDim:
@@ -167,12 +168,4 @@ func work(n *node) float64 {
 		return numbers / 10
 	}
 	return 0
-}
-
-func pickDims(dims, axes []int) []int {
-	out := make([]int, len(axes))
-	for i, a := range axes {
-		out[i] = dims[a]
-	}
-	return out
 }

@@ -14,6 +14,8 @@ import (
 	"slices"
 
 	. "github.com/gomlx/gomlx/core/graph"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // Shape arranges the numbers of a state as a matrix X. The coefficients are R·Xᵀ·Lᵀ for two orthogonal matrices, which takes Rows + Columns
@@ -48,7 +50,7 @@ func (c *Covariance) Numbers() []float64 {
 
 // Parse is the inverse of [Covariance.Numbers], for states of dim numbers. The result shares their memory.
 func Parse(numbers []float64, dim int) (*Covariance, error) {
-	if slices.ContainsFunc(numbers, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
+	if !stats.AllFinite(numbers) {
 		return nil, fmt.Errorf("a covariance of %d numbers of which some are not finite", len(numbers))
 	}
 	if len(numbers) < 2 || min(numbers[0], numbers[1]) < 1 || numbers[0]*numbers[1] != float64(dim) {

@@ -1,2 +1,2 @@
-// Package stats has small statistics of numbers on the host: sorting, and sums of outer products.
+// Package stats has small statistics of numbers on the host: medians, tests of finiteness, sorting, and sums of outer products.
 package stats

@@ -5,7 +5,6 @@ import (
 	"compress/gzip"
 	"fmt"
 	"io"
-	"math"
 	"os"
 	"path/filepath"
 	"strings"
@@ -84,5 +83,3 @@ func (m *Potts) value(letter byte) int {
 	}
 	return Value(m.Letters, letter)
 }
-
-func notFinite(v float32) bool { return !(math.Abs(float64(v)) <= math.MaxFloat32) }

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // WriteADABM writes lines "J i j A B value" for i < j, and then "h i A value", with sites from 0.
@@ -55,7 +57,7 @@ func (m *Potts) readLine(words []string, seen []bool) error {
 		return errors.New("want J i j A B value, or h i A value")
 	}
 	v, err := strconv.ParseFloat(words[len(words)-1], 32)
-	if err != nil || notFinite(float32(v)) {
+	if err != nil || !stats.IsFinite(float32(v)) {
 		return errors.New("want a finite number at the end")
 	}
 	n, q := len(words)/2-1, len(m.Letters)

@@ -11,6 +11,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // plmcHead begins a file of plmc -o, little-endian. Then come the letters; the number of neighbours of each sequence; the letters and the
@@ -106,7 +108,7 @@ func (m *Potts) readPLMC(r *bufio.Reader) (notes []string, err error) {
 		}
 		if err != nil {
 			err = fmt.Errorf("%w, want a whole file of plmc -o", err)
-		} else if numbers, ok := into.([]float32); ok && slices.ContainsFunc(numbers, notFinite) {
+		} else if numbers, ok := into.([]float32); ok && !stats.AllFinite(numbers) {
 			err = errors.New("a parameter is not finite, want a file of plmc -o in single precision")
 		}
 	}

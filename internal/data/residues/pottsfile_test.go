@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 const fieldLines = "h 0 - 1\nh 0 A 2\nh 0 B 3\nh 1 0 4\nh 1 1 5\nh 1 2 6\n"
@@ -66,7 +68,7 @@ func FuzzRoundTrip(f *testing.F) {
 	f.Add([]byte("J 0 1 A B 0.123456789\n" + fieldLines))
 	f.Fuzz(func(t *testing.T, file []byte) {
 		m, fromText, fromBytes := newModel(2, "-AB"), newModel(2, "-AB"), newModel(2, "-AB")
-		if _, err := m.readPLMC(bufio.NewReader(bytes.NewReader(file))); err != nil && m.readADABM(bytes.NewReader(file)) != nil || slices.ContainsFunc(m.Couplings, notFinite) {
+		if _, err := m.readPLMC(bufio.NewReader(bytes.NewReader(file))); err != nil && m.readADABM(bytes.NewReader(file)) != nil || slices.ContainsFunc(m.Couplings, stats.IsNotFinite) {
 			return
 		}
 		var text, packed bytes.Buffer

@@ -15,6 +15,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // Domain is immutable. Its numbers are in the units of the states.
@@ -228,7 +229,7 @@ func Parse(numbers []float64, dim int) (*Domain, error) {
 	if dim < 1 || rest != 0 && (rest < 2*dim+1 || rest > dim*dim+1 || (rest-1)%dim != 0) {
 		return nil, fmt.Errorf("%d numbers, want three for each of %d coordinates, and perhaps a subspace", len(numbers), dim)
 	}
-	if i := slices.IndexFunc(numbers, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }); i >= 0 {
+	if i := slices.IndexFunc(numbers, stats.IsNotFinite); i >= 0 {
 		return nil, fmt.Errorf("number %d is %g, want a finite one", i, numbers[i])
 	}
 	d := &Domain{}

@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -88,7 +89,7 @@ func medianRatio(distant, near [][]float64) float64 {
 	for i := range near {
 		ratios[i] = floats.Norm(distant[i], 2) / floats.Norm(near[i], 2)
 	}
-	return median(ratios)
+	return stats.Median(ratios)
 }
 
 // growsEnough judges an energy by the factor by which its gradient changes from the usual points to the far ones.
@@ -275,7 +276,7 @@ func Steepness(network models.Energy, rows, points []float64) (nats float64, err
 		return 0, err
 	}
 	n := len(rows) / network.Dim()
-	return median(energies[n:]) - median(energies[:n]), nil
+	return stats.Median(energies[n:]) - stats.Median(energies[:n]), nil
 }
 
 // Evaluate returns the energies [n] of points [n·dim] under the weights theta. An error says that Go cannot evaluate the network.
@@ -322,5 +323,3 @@ func ProbeWeights(network models.Energy, rows *Spread, n int) (probes []WeightPr
 	})
 	return probes, err
 }
-
-func median(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }

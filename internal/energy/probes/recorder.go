@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -27,14 +28,14 @@ type Recorder struct {
 // Add looks at evaluated points, and copies those that it keeps. Of points without gradients it keeps only those without a finite energy.
 func (r *Recorder) Add(v Values) {
 	for i, energy := range v.Energy {
-		if isFinite(energy) {
+		if stats.IsFinite(energy) {
 			if len(r.Start.Energy) < MaxPoints && v.Gradient != nil {
 				r.Start.appendRow(v, i)
 			}
 			continue
 		}
 		dim := len(v.X) / len(v.Energy)
-		if slices.ContainsFunc(v.X[i*dim:][:dim], func(x float64) bool { return !isFinite(x) }) {
+		if !stats.AllFinite(v.X[i*dim:][:dim]) {
 			continue
 		}
 		if r.seen%(1<<r.halvings) == 0 {
@@ -71,5 +72,3 @@ func (v *Values) appendRow(from Values, i int) {
 	}
 	v.Gradient = append(v.Gradient, from.Gradient[i*dim:][:dim]...)
 }
-
-func isFinite(v float64) bool { return math.Abs(v) <= math.MaxFloat64 }

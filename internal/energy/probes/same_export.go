@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/imported"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -258,9 +259,7 @@ func (c comparison) ofNetworks() ([]Difference, error) {
 	for i, v := range first[1].values {
 		distances, sizes = append(distances, math.Abs(float64(v-first[0].values[i]))), append(sizes, math.Abs(float64(v)))
 	}
-	slices.Sort(distances)
-	slices.Sort(sizes)
-	if distance, size := distances[len(distances)/2], sizes[len(sizes)/2]; distance > sameNetworkTolerance*size {
+	if distance, size := stats.Median(distances), stats.Median(sizes); distance > sameNetworkTolerance*size {
 		return nil, fmt.Errorf("%w: with the same weights its results differ by %.3g, where %.3g is typical", ErrOtherNetwork, distance, size)
 	}
 	return []Difference{{wholeModel, text}}, nil
@@ -331,9 +330,9 @@ func maxDistance(a, b []float32) (distance float64) {
 	}
 	for i := range a {
 		switch x, y := float64(a[i]), float64(b[i]); {
-		case isFinite(x) != isFinite(y):
+		case stats.IsFinite(x) != stats.IsFinite(y):
 			return math.Inf(1)
-		case isFinite(x):
+		case stats.IsFinite(x):
 			distance = max(distance, math.Abs(x-y))
 		}
 	}
@@ -343,7 +342,7 @@ func maxDistance(a, b []float32) (distance float64) {
 // maxMagnitude returns the largest absolute value of the finite numbers.
 func maxMagnitude(values []float32) (magnitude float64) {
 	for _, v := range values {
-		if isFinite(float64(v)) {
+		if stats.IsFinite(float64(v)) {
 			magnitude = max(magnitude, math.Abs(float64(v)))
 		}
 	}

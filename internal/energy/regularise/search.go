@@ -5,6 +5,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/farmass"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -83,8 +84,7 @@ func findUsualLogWeight(rows []anchor, probes []probe) float64 {
 	for i, a := range rows {
 		logWeights[i] = -probes[i].energy - a.logReference
 	}
-	slices.Sort(logWeights)
-	return logWeights[len(rows)/2]
+	return stats.Median(logWeights)
 }
 
 // raiseMinima returns a term for each searcher at its probe, and moves the searchers on. usual is the log weight of the rows.

@@ -6,6 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -48,7 +49,6 @@ func (l Layer) measureSaturation(params [][]float64, rows []float64) float64 {
 		}
 		sizes = append(sizes, measureRMS(outputs))
 	}
-	slices.Sort(sizes)
 
 	// Initialisers draw no biases that are larger than the weights. A training on large numbers leaves such a layer.
 	const byChance = 2
@@ -61,7 +61,7 @@ func (l Layer) measureSaturation(params [][]float64, rows []float64) float64 {
 		}
 	}
 	atStandardInputs := math.Hypot(floats.Norm(columns, 2), bias)
-	return sizes[len(sizes)/2] / max(1, atStandardInputs) / adaptation
+	return stats.Median(sizes) / max(1, atStandardInputs) / adaptation
 }
 
 // measureInsensitivity returns the largest factor by which a column moves the outputs less than a standard normal one would, and less than

@@ -2,9 +2,9 @@ package report
 
 import (
 	"fmt"
-	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
@@ -81,7 +81,7 @@ func (r plainRecipe) liveSample(rows []float64) *dashboard.Sample {
 	}
 	for row := range slices.Chunk(rows, d.Dim) {
 		row = columnsOf(row, d.Dim, columns)
-		if !slices.ContainsFunc(row, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
+		if stats.AllFinite(row) {
 			s.Rows = append(s.Rows, backend.To32(row)...)
 		}
 	}

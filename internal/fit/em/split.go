@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 
 	"gonum.org/v1/gonum/floats"
@@ -83,7 +84,7 @@ func (m *Mixture) splitTail(rows []float64, members []int, c int, o Options) (*M
 		own = append(own, rows[i*dim:][:dim]...)
 		squares = append(squares, m.square(c, rows[i*dim:][:dim], apart, math.Inf(1)))
 	}
-	usual := slices.Sorted(slices.Values(squares))[len(squares)/2]
+	usual := stats.Median(squares)
 	limit := usual * (1 + float64(deviations*math.Sqrt(2/float64(dim))))
 	centre := make([]float64, dim)
 	for i, square := range squares {

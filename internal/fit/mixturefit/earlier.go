@@ -4,9 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
@@ -78,7 +78,7 @@ func searchEarlier(rows []float64, dim int, o EarlierOptions) (*models.NormalMix
 	if dim < 1 || len(rows) == 0 || len(rows)%dim != 0 {
 		return nil, EarlierAbout{}, fmt.Errorf("mixtures: %d numbers, want at least one row of %d", len(rows), dim)
 	}
-	if slices.ContainsFunc(rows, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
+	if !stats.AllFinite(rows) {
 		return nil, EarlierAbout{}, errors.New("mixtures: a number is not finite")
 	}
 	if o.Rows == 0 {

@@ -3,9 +3,9 @@ package mixturefit
 import (
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
@@ -26,7 +26,7 @@ func CheckRows(values []float64, dim int) error {
 	if dim < 1 || len(values) == 0 || len(values)%dim != 0 {
 		return fmt.Errorf("%d numbers, want at least one row of %d", len(values), dim)
 	}
-	if slices.ContainsFunc(values, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }) {
+	if !stats.AllFinite(values) {
 		return errors.New("a number is not finite")
 	}
 	return nil

@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -208,7 +209,7 @@ func (m *Model) integrateEnergies(ctx context.Context, points *datasets.Dataset,
 	if err != nil {
 		return err
 	}
-	energies, doubts, err := d.Energies(ctx, pick(rows, indices), sampling.Seed)
+	energies, doubts, err := d.Energies(ctx, stats.Pick(rows, indices), sampling.Seed)
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
@@ -69,7 +70,7 @@ func (m *Model) completions(ctx context.Context, points *datasets.Dataset, indic
 	if err != nil {
 		return nil, err
 	}
-	filled, err := d.Fill(ctx, pick(rows, indices), ask.FillOptions{Draws: outlierDraws})
+	filled, err := d.Fill(ctx, stats.Pick(rows, indices), ask.FillOptions{Draws: outlierDraws})
 	if err != nil {
 		return nil, err
 	}

@@ -70,12 +70,3 @@ func cellsOf(density *ask.Model, points *datasets.Dataset) ([][]float64, error) 
 	}
 	return rows, nil
 }
-
-// pick returns the rows with these indices.
-func pick(rows [][]float64, indices []int) [][]float64 {
-	picked := make([][]float64, len(indices))
-	for k, i := range indices {
-		picked[k] = rows[i]
-	}
-	return picked
-}

@@ -261,10 +261,6 @@ func (p *problem) describeDraws(r *Result, i int, states []float64) {
 	p.describe(r, i, marginals)
 }
 
-func allFinite(values []float64) bool {
-	return !slices.ContainsFunc(values, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) })
-}
-
 // failed returns the result of a context about which nothing is known, with NaN for everything that was asked.
 func (p *problem) failed(method, why string) Result {
 	dim := p.Dim

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -45,7 +46,7 @@ func (p *problem) transport(ctx context.Context) error {
 }
 
 func (p *problem) flowResult(i int, states []float64) Result {
-	if !allFinite(states) {
+	if !stats.AllFinite(states) {
 		return p.failed(ByFlow, "its flow has diverged")
 	}
 	r := Result{LogZ: math.NaN(), LogZError: math.NaN(), Method: ByFlow, ESS: float64(len(states) / p.Dim)}

@@ -6,6 +6,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -17,7 +18,7 @@ import (
 func (p *problem) ladderResult(row sampling.Row, i int) Result {
 	const maxCoordinates = 32 // for the ESS
 	states := backend.To64(row.States)
-	if !allFinite(states) {
+	if !stats.AllFinite(states) {
 		return p.failed(ByLadders, "its chains have diverged")
 	}
 	z, err := row.LogZ()

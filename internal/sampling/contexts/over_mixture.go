@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat/distuv"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
@@ -109,7 +110,7 @@ func (p *problem) answerByMixture(ctx context.Context, contexts []int) error {
 // describeMixture sets what is asked about the mixture of context i.
 func (p *problem) describeMixture(r *Result, i int) {
 	q := p.Mixture.At(p.context(i))
-	if !allFinite([]float64{q.LogDensity(p.Spread.Mean)}) {
+	if !stats.AllFinite([]float64{q.LogDensity(p.Spread.Mean)}) {
 		*r = p.failed(ByMixture, "its energy is not finite")
 		return
 	}

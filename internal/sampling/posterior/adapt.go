@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -110,7 +111,7 @@ func (r *run) rungsFor(round *tempering.Round) int {
 	if r.movesByValues() && (!r.blackBox || round.Barrier < 1 || round.Barrier < 1.8 && r.fits < firstFits) {
 		return 2
 	}
-	if r.largeUnimodal() && finite(round.Barrier) {
+	if r.largeUnimodal() && stats.IsFinite(round.Barrier) {
 		return min(round.SuggestedRungs, 1+int(math.Ceil(pairsPerBarrier*round.Barrier)))
 	}
 	return round.SuggestedRungs

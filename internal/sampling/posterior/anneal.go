@@ -6,6 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 )
 
@@ -154,7 +155,7 @@ func metricOf(chains []*chain) triangle {
 	maxLength := slices.Sorted(slices.Values(lengths))[len(lengths)*3/4]
 	curvature := newTriangle(dim, 4*dim <= len(chains))
 	for i, f := range forces {
-		if lengths[i] > 0 && finite(lengths[i]) {
+		if lengths[i] > 0 && stats.IsFinite(lengths[i]) {
 			floats.Scale(min(1, maxLength/lengths[i]), f)
 			curvature.addOuter(1/n, f)
 		}

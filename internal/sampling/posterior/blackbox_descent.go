@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // This file minimises a black box. Gradients by differences over tiny steps would be spoilt by the errors of a solver, so the steps here are
@@ -122,14 +124,14 @@ func (d *valueDescent) aim(sides []point, h float64) {
 	for j, column := range d.basis {
 		above, below, by := sides[2*j].energy-d.energy, sides[2*j+1].energy-d.energy, atWall
 		switch {
-		case finite(above + below):
+		case stats.IsFinite(above + below):
 			curvature := (above + below) / (h * h)
 			slopes[j], by = (above-below)/(2*h), min(max(1/math.Sqrt(math.Abs(curvature)), maxShrinkage), maxGrowth)
 			scaled = scaled && curvature > 0.1 && curvature < 10
 			usable = usable && curvature < 100
-		case finite(above): // beside a wall, only a slope that leads away from it counts
+		case stats.IsFinite(above): // beside a wall, only a slope that leads away from it counts
 			slopes[j], by, scaled = min(above/h, 0), 1, false
-		case finite(below):
+		case stats.IsFinite(below):
 			slopes[j], by, scaled = max(-below/h, 0), 1, false
 		default:
 			scaled, usable = false, false
@@ -317,7 +319,7 @@ func (r *run) differenced(points []point) {
 			}
 			batch[i].gradient = make([]float64, dim)
 			for j, h := range steps {
-				if slope := (sides[2*j].energy - sides[2*j+1].energy) / (2 * h); finite(slope) {
+				if slope := (sides[2*j].energy - sides[2*j+1].energy) / (2 * h); stats.IsFinite(slope) {
 					batch[i].gradient[j] = slope
 				}
 			}

@@ -6,6 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -47,7 +48,7 @@ func (m *mixture) near(y []float64, step float64, z *rng.Stream) []float64 {
 //
 // It is confined to states whose V is above minV: other chains stay without a call, and proposals below it are rejected.
 func (t *target) moveByValues(chains []*chain, proposals int, minV float64, key uint64) {
-	if finite(minV) {
+	if stats.IsFinite(minV) {
 		chains = slices.DeleteFunc(slices.Clone(chains), func(c *chain) bool { return !(c.v() > minV) })
 	}
 	if len(chains) == 0 {

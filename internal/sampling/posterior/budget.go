@@ -5,6 +5,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
@@ -57,7 +58,7 @@ func (t *target) allowed(n int) int {
 	}
 	left := runclock.Until(t.deadline).Seconds()
 	switch {
-	case left <= 0 && finite(t.lowest):
+	case left <= 0 && stats.IsFinite(t.lowest):
 		return 0
 	case left <= 0 || t.secondsPerPoint == 0:
 		return min(n, firstCall)

@@ -8,6 +8,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -77,7 +78,7 @@ func (w *openRound) nextToNaN() advice.Finding {
 	own.gradients, own.onNaN = w.gradients, func(x []float64) { failed = append(failed, x) }
 	for i, x := range samples {
 		a, b := samples[(i+1)%len(samples)], samples[(i+len(samples)/2)%len(samples)]
-		if y := own.unbounded(moved(x, 1, difference(a, b))); finite(floats.Sum(y)) {
+		if y := own.unbounded(moved(x, 1, difference(a, b))); stats.IsFinite(floats.Sum(y)) {
 			ys = append(ys, y)
 		}
 	}

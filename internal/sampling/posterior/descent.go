@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 const (
@@ -103,7 +105,7 @@ func (d *descent) updateHistory(s, y []float64) {
 		yay, sbs = yay+a*y[i]*y[i], sbs+s[i]*s[i]/a
 	}
 	for i, a := range d.variance {
-		if next := 1 / (yay/(sy*a) + y[i]*y[i]/sy - yay*s[i]*s[i]/(a*a*sy*sbs)); next > 0 && finite(next) {
+		if next := 1 / (yay/(sy*a) + y[i]*y[i]/sy - yay*s[i]*s[i]/(a*a*sy*sbs)); next > 0 && stats.IsFinite(next) {
 			d.variance[i] = next
 		}
 	}
@@ -124,7 +126,7 @@ func (d *descent) nextDirection(length float64) {
 	if d.direction, d.slope, d.step = v, floats.Dot(v, d.gradient), 1; length > 0 {
 		d.step = length / floats.Norm(v, 2)
 	}
-	d.done = d.done || !(d.slope < 0) || !finite(d.step*d.slope) || d.step == 0
+	d.done = d.done || !(d.slope < 0) || !stats.IsFinite(d.step*d.slope) || d.step == 0
 }
 
 // roughMass estimates log ∫exp(−E) around the end of the descent.

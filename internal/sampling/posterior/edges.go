@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
@@ -29,9 +30,9 @@ func (b interval) resolved() interval {
 	all := interval{math.Inf(-1), math.Inf(1)}
 	switch {
 	case b.free():
-	case !finite(b.hi):
+	case !stats.IsFinite(b.hi):
 		all.lo = math.Log(distance(b.lo))
-	case !finite(b.lo):
+	case !stats.IsFinite(b.lo):
 		all.lo = math.Log(distance(b.hi))
 	case b.hi-b.lo > minWidth*max(distance(b.lo), distance(b.hi)):
 		return interval{b.of(b.lo + distance(b.lo)), b.of(b.hi - distance(b.hi))}
@@ -48,7 +49,7 @@ func (t *target) atEdges(points []point) (edges [][]float64) {
 		}
 		within := b.resolved()
 		for i, p := range points {
-			if v := p.y[j]; finite(v) && (v < within.lo || v > within.hi) {
+			if v := p.y[j]; stats.IsFinite(v) && (v < within.lo || v > within.hi) {
 				if edges == nil {
 					edges = make([][]float64, len(points))
 				}
@@ -92,12 +93,12 @@ func (t *target) evaluateToBounds(points []point, gradients bool) error {
 		p, at, before := &points[i], all[i], inner[0]
 		inner = inner[1:]
 		rise := secants[i] * (at.energy - before.energy)
-		if !(rise > 0) || !finite(at.energy+rise) {
+		if !(rise > 0) || !stats.IsFinite(at.energy+rise) {
 			continue
 		}
 		p.energy, p.gradient = at.energy+rise, at.gradient
 		for j, g := range at.gradient {
-			if further := g + secants[i]*(g-before.gradient[j]); p.y[j] == edge[j] && finite(further) {
+			if further := g + secants[i]*(g-before.gradient[j]); p.y[j] == edge[j] && stats.IsFinite(further) {
 				p.gradient[j] = further
 			}
 		}

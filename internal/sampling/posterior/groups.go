@@ -3,6 +3,8 @@ package posterior
 import (
 	"math"
 	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // This file scans several coordinates together. A line along a frequency runs at one phase, and passes by a narrow pulse at any other; a line
@@ -118,7 +120,7 @@ func (r *run) findPartners(l *profile, grid []point) (found partners) {
 		for row := range slices.Chunk(r.energiesAt(ys), 1+backgrounds) {
 			level := meanEnergy(row[1:])
 			share := (level - row[0].energy) / depth
-			if !finite(share) {
+			if !stats.IsFinite(share) {
 				continue
 			}
 			inside, deepest = inside+1, max(deepest, share)
@@ -160,8 +162,7 @@ func roughness(grid []point) float64 {
 	for i, p := range inside[1:] {
 		steps = append(steps, math.Abs(p.energy-inside[i].energy))
 	}
-	slices.Sort(steps)
-	return steps[len(steps)/2]
+	return stats.Median(steps)
 }
 
 // groupsOf returns the groups of the lines through a place, without those that are a part of another.

@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -107,7 +108,7 @@ func (l *leg) explore(t *target) []float64 {
 	}
 	v := make([]float64, len(l.chains))
 	for i, c := range l.chains {
-		if v[i] = c.v(); !finite(v[i]) {
+		if v[i] = c.v(); !stats.IsFinite(v[i]) {
 			v[i] = math.Inf(-1)
 		}
 	}

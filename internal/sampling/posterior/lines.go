@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -234,7 +235,7 @@ func (l line) flat(grid []point) bool {
 	const maxSlope = 1 // nats from beside the well to a typical point
 	beside := highest(grid, 4, func(p point) float64 { return -math.Abs(p.y[l.coordinate] - l.through.y[l.coordinate]) })[2:]
 	typical := lowestPoints(grid, len(grid))[len(grid)/2].energy
-	return finite(typical) && typical > l.through.energy+minWellDepth && slices.MinFunc(beside, lowerEnergy).energy > typical-maxSlope
+	return stats.IsFinite(typical) && typical > l.through.energy+minWellDepth && slices.MinFunc(beside, lowerEnergy).energy > typical-maxSlope
 }
 
 // newtonSteps moves points by a step of Newton's method that holds some coordinates, with the curvature of a place.

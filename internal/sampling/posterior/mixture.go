@@ -6,6 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/compute/tape"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/curved"
@@ -129,7 +130,7 @@ func (t triangle) cholesky() triangle {
 		n := len(row) - 1
 		l[:n].solve(l[i][:n])
 		rest := row[n] - dot(l[i][:n], l[i][:n])
-		if !(rest > 1e-14*row[n]) || !finite(rest) {
+		if !(rest > 1e-14*row[n]) || !stats.IsFinite(rest) {
 			return nil
 		}
 		l[i][n] = math.Sqrt(rest)
@@ -185,7 +186,7 @@ func (c *component) distance(y, z []float64) float64 {
 		z[i] = y[i] - m
 	}
 	c.factor.solve(z)
-	if square := dot(z, z); finite(square) {
+	if square := dot(z, z); stats.IsFinite(square) {
 		return square
 	}
 	clear(z)
@@ -335,7 +336,7 @@ func (m *mixture) measure(y []float64) {
 func (m *mixture) logDensity(y []float64) float64 {
 	m.measure(y)
 	for k, c := range m.parts {
-		if m.shares[k] = 1 + m.squares[k]/c.degrees; !finite(m.shares[k]) {
+		if m.shares[k] = 1 + m.squares[k]/c.degrees; !stats.IsFinite(m.shares[k]) {
 			m.shares[k] = math.MaxFloat64
 		}
 	}

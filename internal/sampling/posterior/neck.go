@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -32,7 +33,7 @@ func (r *run) neckDepth(states []point) (depth float64, deep bool) {
 // coverNecks adds components for the necks below states of the target to the fitted mixture, and reports whether there are any.
 func (r *run) coverNecks(states []point) (added bool) {
 	const minCorrelation = 0.3 // of a scale parameter with the energy
-	if _, deep := r.neckDepth(states); !deep || r.tooManyModes || r.dim() > fullUpTo || !finite(r.logZ) {
+	if _, deep := r.neckDepth(states); !deep || r.tooManyModes || r.dim() > fullUpTo || !stats.IsFinite(r.logZ) {
 		return false
 	}
 	energies, column := make([]float64, len(states)), make([]float64, len(states))

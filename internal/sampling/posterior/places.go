@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
@@ -68,7 +69,7 @@ func (r *run) reaches(p point, guess []float64) []float64 {
 			} else {
 				long[j] = reach[j]
 			}
-			if reach[j] *= min(max(math.Sqrt(0.5/max(rise, 0)), 1.0/30), 30); short[j] > 0 && finite(long[j]) {
+			if reach[j] *= min(max(math.Sqrt(0.5/max(rise, 0)), 1.0/30), 30); short[j] > 0 && stats.IsFinite(long[j]) {
 				reach[j] = math.Sqrt(short[j] * long[j])
 			}
 			return long[j] < 1.5*short[j]

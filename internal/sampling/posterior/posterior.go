@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -126,12 +127,12 @@ func (o Options) Validate(dim int) error {
 		}
 	}
 	for key, v := range map[string]float64{"scale": o.Scale, "ess": o.ESS, "log_z_error": o.LogZError} {
-		if v < 0 || !finite(v) {
+		if v < 0 || !stats.IsFinite(v) {
 			fault("%s: %g, want a positive number", key, v)
 		}
 	}
 	for key, rows := range map[string][]float64{"prior": o.Prior, "starts": o.Starts} {
-		if len(rows)%dim != 0 || slices.ContainsFunc(rows, func(v float64) bool { return !finite(v) }) {
+		if len(rows)%dim != 0 || !stats.AllFinite(rows) {
 			fault("%s: want rows of %d finite numbers", key, dim)
 		}
 	}
@@ -162,7 +163,7 @@ func (o Options) Validate(dim int) error {
 			continue
 		}
 		for i := j; i < len(o.Starts); i += dim {
-			if !finite(b.of(o.Starts[i])) {
+			if !stats.IsFinite(b.of(o.Starts[i])) {
 				fault("starts: point %d has %s = %g, want it between the bounds %g and %g", i/dim, o.Names[j], o.Starts[i], b.lo, b.hi)
 				break
 			}

@@ -6,6 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -49,7 +50,7 @@ func (r *run) blind(width float64) []float64 {
 	y, kind := normals(r.z, r.dim()), r.z.IntN(3)
 	for j, b := range r.bounds {
 		switch plain := b.of(width * y[j]); {
-		case b.free() || kind == 0 && finite(plain):
+		case b.free() || kind == 0 && stats.IsFinite(plain):
 			y[j] = plain
 		case b.closed():
 			u := r.z.Float64() + 0x1p-54

@@ -8,6 +8,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -37,7 +38,7 @@ func (r *run) begin(known [][]float64) error {
 	if r.Prior != nil {
 		var valid []point
 		for _, x := range rng.Evenly(slices.Collect(slices.Chunk(r.Prior, r.dim())), 1, maxFitted) {
-			if y := r.unbounded(x); finite(floats.Sum(y)) {
+			if y := r.unbounded(x); stats.IsFinite(floats.Sum(y)) {
 				valid = append(valid, point{y: y})
 			}
 		}
@@ -56,7 +57,7 @@ func (r *run) begin(known [][]float64) error {
 		told = append(told, r.unbounded(x))
 	}
 	given := insideOnly(r.energiesAt(told))
-	if origin := r.unbounded(make([]float64, r.dim())); finite(floats.Sum(origin)) {
+	if origin := r.unbounded(make([]float64, r.dim())); stats.IsFinite(floats.Sum(origin)) {
 		ys[0] = origin // spikes of priors are there
 	}
 	var probes []point

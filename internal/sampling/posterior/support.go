@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
@@ -60,7 +61,7 @@ func (r *run) implicitBounds() (bounds []interval, found bool) {
 			}
 			bound := r.findBound(from, j, side)
 			slack := boundTolerance * math.Abs(bound)
-			if !finite(bound) || side < 0 && r.seen[j].lo < bound-slack || side > 0 && r.seen[j].hi > bound+slack {
+			if !stats.IsFinite(bound) || side < 0 && r.seen[j].lo < bound-slack || side > 0 && r.seen[j].hi > bound+slack {
 				continue
 			}
 			found = true
@@ -103,7 +104,7 @@ func (r *run) unboundedSides(p point) []bool {
 		var outside []int
 		for k, energy := range energiesOf(undecided) {
 			switch i := undecided[k]; {
-			case !finite(energy):
+			case !stats.IsFinite(energy):
 				outside = append(outside, i)
 				distances[i] /= shrink
 			case try == 0 || energy > p.energy+overflowRise || r.farFromMass(valueOf(i), energy-p.energy):
@@ -119,7 +120,7 @@ func (r *run) unboundedSides(p point) []bool {
 	for range bisections {
 		factor = math.Sqrt(factor)
 		for k, energy := range energiesOf(bracketed) {
-			if i := bracketed[k]; finite(energy) {
+			if i := bracketed[k]; stats.IsFinite(energy) {
 				unbounded[i] = energy > p.energy+overflowRise || r.farFromMass(valueOf(i), energy-p.energy)
 				distances[i] *= factor
 			} else {
@@ -252,7 +253,7 @@ func (r *run) checkProper() advice.Finding {
 		alongAxis, j := ray < 2*dim, ray/2
 		exponent := (far - near) / math.Log(distanceRatio)
 		switch {
-		case !finite(near) || !finite(far) || near > p.energy+overflowRise: // the density has vanished
+		case !stats.IsFinite(near) || !stats.IsFinite(far) || near > p.energy+overflowRise: // the density has vanished
 		case alongAxis && exponent < steepFall && near < r.feasibleStarts[0].energy:
 			return unboundedBelow(r.Names[j])
 		case alongAxis && exponent >= 1+exponentMargin, !alongAxis && exponent >= float64(dim)+exponentMargin: // the tail is integrable

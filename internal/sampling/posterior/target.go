@@ -9,6 +9,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 )
 
@@ -28,23 +29,21 @@ func (p point) inside() bool { return p.energy < math.Inf(1) }
 
 func lowerEnergy(a, b point) int { return cmp.Compare(a.energy, b.energy) }
 
-func finite(v float64) bool { return math.Abs(v) <= math.MaxFloat64 }
-
 // interval has the bounds of a coordinate, which may be infinite. Chains move in a coordinate y without bounds: the logit of the
 // position between two bounds, or the logarithm of the distance from one.
 type interval struct{ lo, hi float64 }
 
-func (b interval) free() bool   { return !finite(b.lo) && !finite(b.hi) }
-func (b interval) closed() bool { return finite(b.lo) && finite(b.hi) }
+func (b interval) free() bool   { return !stats.IsFinite(b.lo) && !stats.IsFinite(b.hi) }
+func (b interval) closed() bool { return stats.IsFinite(b.lo) && stats.IsFinite(b.hi) }
 
 // at returns x(y), dx/dy, log |dx/dy| and the derivative of the latter.
 func (b interval) at(y float64) (x, slope, logSlope, pull float64) {
 	switch {
 	case b.free():
 		return y, 1, 0, 0
-	case !finite(b.hi):
+	case !stats.IsFinite(b.hi):
 		return b.lo + math.Exp(y), math.Exp(y), y, 1
-	case !finite(b.lo):
+	case !stats.IsFinite(b.lo):
 		return b.hi - math.Exp(y), -math.Exp(y), y, 1
 	}
 	width, odds := b.hi-b.lo, math.Exp(-math.Abs(y))
@@ -61,9 +60,9 @@ func (b interval) of(x float64) float64 {
 	switch {
 	case b.free():
 		return x
-	case !finite(b.hi):
+	case !stats.IsFinite(b.hi):
 		return math.Log(x - b.lo)
-	case !finite(b.lo):
+	case !stats.IsFinite(b.lo):
 		return math.Log(b.hi - x)
 	}
 	return math.Log(x-b.lo) - math.Log(b.hi-x)
@@ -234,7 +233,7 @@ func (t *target) evaluate(points []point, gradients bool) error {
 			logSlopes[i] += logSlope
 			chainRule[i*len(bounded)+k] = derivatives{slope, pull}
 		}
-		if !finite(floats.Sum(row)) {
+		if !stats.IsFinite(floats.Sum(row)) {
 			logSlopes[i] = math.NaN()
 		}
 	}
@@ -253,7 +252,7 @@ func (t *target) evaluate(points []point, gradients bool) error {
 		if t.onNaN != nil && math.IsNaN(energy[i]) {
 			t.onNaN(x[i*dim:][:dim])
 		}
-		if !finite(energy[i] - logSlopes[i]) {
+		if !stats.IsFinite(energy[i] - logSlopes[i]) {
 			continue
 		}
 		p := &points[i]
@@ -267,7 +266,7 @@ func (t *target) evaluate(points []point, gradients bool) error {
 		}
 		for j, g := range p.gradient {
 			// A branch of a where that is not taken may spoil the gradient of a valid energy. Any function of the position keeps HMC exact.
-			if !finite(g) {
+			if !stats.IsFinite(g) {
 				p.gradient[j] = 0
 			}
 		}
