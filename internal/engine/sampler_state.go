@@ -36,22 +36,16 @@ type roundState struct {
 	Index            [][]int32
 	Pairs            []tempering.Pair
 	PairStride       int
-	PairAttempts     []int          // only earlier versions read it
 	Invalid          mixing.Invalid // nil from earlier versions
 }
-
-// Save returns the state of the sampler, between two rounds or from RoundOptions.Each of a measuring round. It lacks the scales that
-// sampler.mass and slice steps have learnt for the next round that adapts.
-func (s *Sampler) Save() ([]byte, error) { return s.save(true) }
-
-// SaveChains is [Sampler.Save] without the parameters of the model, which no round changes, and which may be far larger than the rest.
-// [Sampler.Load] then keeps those of its own sampler, so the caller must know that they are the same.
-func (s *Sampler) SaveChains() ([]byte, error) { return s.save(false) }
 
 // paramsFile is the file of a cut that has the parameters of the model.
 const paramsFile = "params"
 
-func (s *Sampler) save(withParams bool) ([]byte, error) {
+// Save returns the state of the sampler, between two rounds or from RoundOptions.Each of a measuring round. It lacks the scales that
+// sampler.mass and slice steps have learnt for the next round that adapts. It also lacks the parameters of the model, which no round
+// changes: [Sampler.Load] keeps those of its own sampler, so the caller must know that they are the same.
+func (s *Sampler) Save() ([]byte, error) {
 	if err := s.collect(); err != nil {
 		return nil, err
 	}
@@ -59,9 +53,7 @@ func (s *Sampler) save(withParams bool) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !withParams {
-		delete(cut.Files, paramsFile)
-	}
+	delete(cut.Files, paramsFile)
 	state := samplerState{Files: map[string][]byte{}, Meta: cut.Meta, Number: s.number, Still: s.still, Age: s.age}
 	for name, tensors := range cut.Files {
 		var file bytes.Buffer
@@ -85,8 +77,8 @@ func (s *Sampler) save(withParams bool) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// Load sets a started sampler with the same configuration to a state of Save or SaveChains. If that was within a round, the next call of
-// Round continues it, and begins by calling RoundOptions.Each for the last scan again.
+// Load sets a started sampler with the same configuration to a state of Save. If that was within a round, the next call of Round
+// continues it, and begins by calling RoundOptions.Each for the last scan again.
 func (s *Sampler) Load(data []byte) (err error) {
 	var state samplerState
 	if err := gob.NewDecoder(bytes.NewReader(data)).Decode(&state); err != nil {
@@ -101,7 +93,7 @@ func (s *Sampler) Load(data []byte) (err error) {
 			return fmt.Errorf("engine: state of a sampler: %s: %w", name, err)
 		}
 	}
-	if _, saved := state.Files[paramsFile]; !saved {
+	if _, saved := state.Files[paramsFile]; !saved { // earlier versions saved them
 		own, err := s.t.Cut()
 		if err != nil {
 			return err
@@ -128,14 +120,10 @@ func (s *Sampler) Load(data []byte) (err error) {
 // roundState returns the state of the open round.
 func (s *Sampler) roundState() *roundState {
 	open := s.open
-	r := &roundState{Elapsed: runclock.Since(open.began), Scans: open.Scans, NonFinite: open.nonFinite, Accept: open.accept, Sweeps: open.sweeps,
+	return &roundState{Elapsed: runclock.Since(open.began), Scans: open.Scans, NonFinite: open.nonFinite, Accept: open.accept, Sweeps: open.sweeps,
 		V: slices.Concat(open.V.Values...), Stride: open.V.Stride, Invalid: open.Invalid, Pairs: open.Pairs(), PairStride: open.Work.Stride,
 		Series: open.Statistics.Values, Kept: open.Statistics.Stride / s.t.cfg.Spec.statisticsStride(),
 		Index: open.Walkers.Kept, IndexEvery: open.Walkers.Stride}
-	for i := range r.Pairs { // The pairs that the next scan will not try were tried in the last one.
-		r.PairAttempts = append(r.PairAttempts, (open.Scans+int((s.t.scan+uint64(i))%2))/2)
-	}
-	return r
 }
 
 // reopenRound continues a measuring round, after its walkers have been restored.

@@ -185,11 +185,7 @@ func (l *ladderSaver) snapshot(s *engine.Sampler, cfg engine.SamplerConfig, stat
 	if !state.Measuring {
 		state.X = l.stored.X
 	}
-	save := s.SaveChains // the identity has the digest of the parameters
-	if l.checkpoint.Optional == nil {
-		save = s.Save // in a cluster, a replica of commit 296dadf4 may resume it
-	}
-	if state.Sampler, err = save(); err != nil {
+	if state.Sampler, err = s.Save(); err != nil { // the identity has the digest of the parameters
 		return unlessDiverged(err)
 	}
 	l.unsaved = &state
