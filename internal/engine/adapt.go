@@ -172,12 +172,6 @@ func (t *Trainer) factors() []float64 {
 	return out
 }
 
-// boundMatters reports whether the step sizes of the next scans differ between the present rules and those of earlier versions.
-func (t *Trainer) boundMatters() bool {
-	eps := t.epsAt(t.step, 0)
-	return !slices.Equal(t.stepSizesBy(false, eps), t.stepSizesBy(true, eps))
-}
-
 func (t *Trainer) rungStepSizes(eps float64) []float64 {
 	return t.stepSizesBy(t.adapting.earlierSteps, eps)
 }

@@ -10,11 +10,3 @@ func (c *Config) fillTextKeys() {
 		fill(c, "data.encoding", &c.Data.Encoding, "utf-8")
 	}
 }
-
-// hasEarlierText reports whether the run lacks the key of fillTextKeys.
-func (c *Config) hasEarlierText() bool {
-	if c.dataTakes("comments") {
-		return c.Data.Comments == ""
-	}
-	return c.dataTakes("encoding") && c.Data.Encoding == ""
-}

@@ -2,16 +2,13 @@ package experiment
 
 import (
 	"fmt"
-	"reflect"
-	"slices"
 	"strconv"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
-// This file tells stored experiments from those that people write, and reads those of earlier versions. A stored experiment gets no recipe,
-// so an optional key that it leaves out is off, whatever the default of a new run is.
+// This file tells stored experiments from those that people write. A stored experiment gets no recipe, so an optional key that it
+// leaves out is off, whatever the default of a new run is.
 
 // textKind is the version of a stored experiment, or says who else has written a text.
 type textKind int
@@ -66,34 +63,4 @@ func kindOfText(text string, root *node) (textKind, error) {
 		return 0, fmt.Errorf("stored in version %d, and this program reads up to %d: upgrade Kelvin", version, latestVersion)
 	}
 	return textKind(version), nil
-}
-
-// isComplete reports whether a text without a version is as complete as [Marshal] has always made it.
-func isComplete(root *node) bool {
-	const minKeys = 35 // It has written more than 40, and a user may have deleted some.
-	keys := 0
-	for _, section := range root.pairs {
-		keys += len(section.value.pairs)
-	}
-	rare := []string{"name", "seed", "loss.compat", "loss.data_noise", "optimizer.clip_value", "evaluate.projections", "backend.threads"}
-	return keys >= minKeys && !slices.ContainsFunc(rare, func(path string) bool { return root.find(path) == nil })
-}
-
-// migrate has the keys that every experiment has now, with the values that earlier versions had without writing them.
-func (c *Config) migrate() {
-	for _, m := range []struct {
-		before  textKind
-		key     string
-		value   any
-		applies bool
-	}{
-		{version2, "backend.chains", backend.Same, true},
-		{version2, "data.table", new(false), c.dataTakes("table")},
-		{version2, "evaluate.figures", true, true},
-		{version2, "model.waves", new(0), c.Model.Kind == "mlp"},
-	} {
-		if c.facts.text < m.before && m.applies {
-			c.fillValue(m.key, reflect.ValueOf(m.value))
-		}
-	}
 }

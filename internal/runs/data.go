@@ -2,7 +2,6 @@ package runs
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -41,8 +40,7 @@ func (f folder) facts() (*model.Facts, error) {
 	return nil, nil // callers that need a cut report the error
 }
 
-// parts builds the run's model with what its cuts say about the data. Runs of earlier versions have only the constants of the model, in
-// model.safetensors and after their end, so they need the data for the rest. notes are for the user.
+// parts builds the run's model with what its cuts say about the data. notes are for the user.
 func (f folder) parts(cfg *experiment.Config, own model.Own, facts *model.Facts, rows bool) (p *model.Model, notes []string, err error) {
 	if facts != nil {
 		if p, err = model.BuildFrom(cfg, own, facts, rows); err != nil {
@@ -53,52 +51,7 @@ func (f folder) parts(cfg *experiment.Config, own model.Own, facts *model.Facts,
 		}
 		return p, notes, nil
 	}
-	var given *model.Constants
-	if f.has(modelFile) {
-		if given, err = model.ReadConstants(f.path(modelFile)); err != nil {
-			return nil, nil, err
-		}
-	}
-	if own.Data == nil {
-		if columns := f.earlierColumns(cfg); columns != nil {
-			cfg = cfg.Clone()
-			cfg.Data.Columns = columns
-		}
-	}
-	own.FitAll = true
-	p, err = model.BuildWith(cfg, own, given)
-	if cfg.Data.Path == "" || own.Data != nil {
-		return p, nil, err
-	}
-	if err != nil {
-		return nil, nil, fmt.Errorf("%w; the run is from an earlier version, which kept nothing of its data: put them back where they were", err)
-	}
-	note := fmt.Sprintf("run %s is from an earlier version, which kept no checksum of its data: whether %s has changed since is not known", f.dir, cfg.DataPath())
-	if given == nil {
-		note += ", and the base and the scaling of the model are fitted to it again"
-	}
-	return p, append(notes, note), nil
-}
-
-// earlierColumns returns the columns of a table that a run of an earlier version was trained on. If the experiment did not name them, it
-// also used columns that identify rows. Nil if the columns that are read now have as many numbers as the run's chains.
-func (f folder) earlierColumns(cfg *experiment.Config) []string {
-	if !cfg.Data.IsTable() || cfg.Data.Columns != nil {
-		return nil
-	}
-	cut, _, err := f.cuts().LatestGood()
-	if err == nil {
-		cut, err = cuts.GroupCut(cut, 0)
-	}
-	var meta cuts.Meta
-	if err != nil || json.Unmarshal(cut.Meta, &meta) != nil {
-		return nil // callers that need a cut report the error
-	}
-	d, err := datasets.Whole(cfg.Data, cfg.Seed, cfg.Dir)
-	if err != nil || d.Dim == meta.Dim || len(d.NumberColumns()) != meta.Dim {
-		return nil
-	}
-	return d.NumberColumns()
+	return f.buildWithoutFacts(cfg, own)
 }
 
 // sameRows returns an error unless the rows are those that the run has been trained on.

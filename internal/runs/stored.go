@@ -1,7 +1,6 @@
 package runs
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -11,8 +10,6 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
-	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -102,21 +99,6 @@ func storedRead(dir string) (*evaluate.Evaluation, error) {
 	}
 	evaluate.RestoreLogZUnits(ev)
 	return ev, nil
-}
-
-// restoreUnits converts the likelihoods of an evaluation that an earlier version wrote to the units of the data. The scaling comes from the
-// file of the weights, which is large, and only read if the experiment scales its rows. If that file lacks it, NLLDataUnits stays nil.
-func restoreUnits(dir string, ev *evaluate.Evaluation) {
-	text, err := files.ReadText(filepath.Join(dir, model.ExperimentFile))
-	if err != nil {
-		return
-	}
-	settings := report.SettingsMap(text)
-	if settings["data.standardise"] != "true" && cmp.Or(settings["data.divide"], "1") == "1" {
-		ev.NLLDataUnits = ev.NLL
-	} else if constants, err := model.ReadConstants(filepath.Join(dir, ParamsFile)); err == nil && constants != nil {
-		evaluate.SetUnits(ev, *constants)
-	}
 }
 
 // StoreEvaluation stores an evaluation that was measured on these weights.

@@ -112,12 +112,8 @@ func unlessDiverged(err error) error {
 
 // resume opens the job's checkpoint, and loads what adapting has reached. If that has changed the rungs, it replaces the sampler.
 func (t *temperer) resume(ctx context.Context) error {
-	// The identity of a state covers the first scan, which earlier versions made with other step sizes if the reference is narrow.
-	if stored, ok := readLadderState(jobOf(ctx).Checkpoint.peek()); ok && !stored.OwnSteps && t.continued == nil {
-		t.cfg.UnboundedSteps = true
-		if err := t.replaceSampler(ctx, t.cfg.Start, nil); err != nil {
-			return err
-		}
+	if err := t.useEarlierSteps(ctx); err != nil {
+		return err
 	}
 	saver, err := newLadderSaver(ctx, t.sampler, t.cfg, t.TemperOptions)
 	if err != nil {
@@ -139,9 +135,6 @@ func (t *temperer) resume(ctx context.Context) error {
 	}
 	return t.sampler.Load(from.Sampler)
 }
-
-// pooledSteps reports whether the stored state is one of a version that adapted the step sizes of all shards together.
-func (l *ladderSaver) pooledSteps() bool { return l.stored.Sampler != nil && !l.stored.OwnSteps }
 
 // adapted notes the state before a round that adapts, or after the last one.
 func (l *ladderSaver) adapted(s *engine.Sampler, cfg engine.SamplerConfig, out *Tempering) error {

@@ -1,7 +1,6 @@
 package sampling
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"fmt"
@@ -173,18 +172,4 @@ func namesOr(names []string, dim int) []string {
 		names = append(names, fmt.Sprintf("x_%d", j))
 	}
 	return names
-}
-
-// asStored returns the options with which the next sampling of a job continues. Up to commit 296dadf4 an energy in float32 of more than 256
-// coordinates was sampled on the device by default, and its checkpoint continues there.
-func (o SampleOptions) asStored(ctx context.Context, e models.Energy) SampleOptions {
-	const formerLimit = 256
-	c, p := jobOf(ctx).Checkpoint, o.automatic
-	if c == nil || p == nil || e.Dim() <= formerLimit || !models.WrittenInFloat32(e) || p.Lower != nil || p.Upper != nil {
-		return o
-	}
-	if c.used < len(c.states) && bytes.HasPrefix(c.states[c.used], []byte(ladderMagic)) {
-		o.automatic = nil
-	}
-	return o
 }

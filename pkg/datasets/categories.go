@@ -333,8 +333,3 @@ func categoryNames(encoded []Category) (out []string) {
 	}
 	return out
 }
-
-// sameColumn reports whether a column is one that a run has stored. Earlier versions kept the apostrophe of a value such as '=x.
-func sameColumn(name, stored string) bool {
-	return name == stored || name == strings.Replace(stored, "='", "=", 1)
-}

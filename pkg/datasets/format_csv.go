@@ -95,9 +95,6 @@ func decodeCells(cfg Config, path string, view View, open func() (tables.Cells, 
 	})
 }
 
-// earlierNote is for a table that was read with [tables.Options.Earlier] because only that gives the wanted columns.
-const earlierNote = "the separator and the header are found as earlier versions did, which gives the wanted columns; a new run would get others, see `coordinator data show`"
-
 // tableOf returns what read makes of the table with the keys of cfg. If read refuses the table, other keys are tried, and the error names
 // those that work.
 func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tables.Table, error)) (*table, error) {

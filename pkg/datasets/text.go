@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"reflect"
 
@@ -49,33 +48,6 @@ func (c Config) textOpener(path string) textOpener {
 		text.AllowZeros()
 		return text, nil
 	}
-}
-
-// encodingOf returns data.encoding. It migrates a stored run that lacks the key, since an earlier version guessed it for each file: that
-// guess is the encoding which a refusal now suggests first.
-func (c Config) encodingOf(path string) string {
-	if !c.EarlierText || c.Encoding != "" {
-		return c.Encoding
-	}
-	f, err := os.Open(path)
-	if err != nil {
-		return "" // reading reports it
-	}
-	defer f.Close()
-	text, err := openText(f, "")
-	if err == nil {
-		text.AllowZeros()
-		_, err = io.Copy(io.Discard, text)
-	}
-	if at, ok := errors.AsType[*usertext.Error](err); ok {
-		return at.Likely
-	}
-	return ""
-}
-
-// earlierEncodingNote is for a file whose encoding comes from the migration of [Config.encodingOf].
-func earlierEncodingNote(encoding string) string {
-	return fmt.Sprintf("text is read as %s, which the earlier version that trained the run assumed; a new run needs data.encoding", encoding)
 }
 
 // withRemedy adds the way out to an error about the encoding of a text.

@@ -2,6 +2,7 @@ package sampling
 
 import (
 	"bytes"
+	"context"
 	"encoding/gob"
 	"encoding/json"
 	"fmt"
@@ -9,10 +10,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// This file resumes a ladder on the device whose reference came from the pilot of another version. A checkpoint does not have that reference,
+// This file has what only the checkpoints of earlier versions need.
+//
+// Most of it resumes a ladder on the device whose reference came from the pilot of another version. A checkpoint does not have that reference,
 // so its hot rungs and its statistics for log Z cannot continue. Its samples do not depend on the reference: they stay, and new ladders with
 // the same settings draw the rest.
 
@@ -79,4 +83,31 @@ func (t *temperer) noteCarried(r *tempering.Round) {
 			Problem: fmt.Sprintf("the first samples are from %d scans of an earlier version with another reference, and the verdict and log Z from the later scans", scans),
 			Remedy:  "nothing, if the model is still the same; otherwise sample again without resuming"})
 	}
+}
+
+// useEarlierSteps replaces the sampler if the job's checkpoint is of a version with other step sizes for a narrow reference, since the
+// identity of a state covers the first scan.
+func (t *temperer) useEarlierSteps(ctx context.Context) error {
+	if stored, ok := readLadderState(jobOf(ctx).Checkpoint.peek()); !ok || stored.OwnSteps || t.continued != nil {
+		return nil
+	}
+	t.cfg.UnboundedSteps = true
+	return t.replaceSampler(ctx, t.cfg.Start, nil)
+}
+
+// pooledSteps reports whether the stored state is one of a version that adapted the step sizes of all shards together.
+func (l *ladderSaver) pooledSteps() bool { return l.stored.Sampler != nil && !l.stored.OwnSteps }
+
+// asStored returns the options with which the next sampling of a job continues. Up to commit 296dadf4 an energy in float32 of more than 256
+// coordinates was sampled on the device by default, and its checkpoint continues there.
+func (o SampleOptions) asStored(ctx context.Context, e models.Energy) SampleOptions {
+	const formerLimit = 256
+	c, p := jobOf(ctx).Checkpoint, o.automatic
+	if c == nil || p == nil || e.Dim() <= formerLimit || !models.WrittenInFloat32(e) || p.Lower != nil || p.Upper != nil {
+		return o
+	}
+	if c.used < len(c.states) && bytes.HasPrefix(c.states[c.used], []byte(ladderMagic)) {
+		o.automatic = nil
+	}
+	return o
 }
