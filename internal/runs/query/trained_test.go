@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
 // This file asks runs. Their trainings are short, so the answers are compared with one another, in the units of the data.
@@ -75,6 +76,7 @@ func integrate(logP []float64) (mass float64, moments []float64) {
 }
 
 func TestTheAnswersOfARunBelongToOneDensity(t *testing.T) {
+	testlength.Slow(t)
 	for name, sets := range map[string][]string{
 		"standardised": {"model.hidden=[8]", "model.base=gaussian", "data.standardise=true"},
 		"default":      {"model.hidden=[8]", "model.transform=auto", "model.base=mixture"},
