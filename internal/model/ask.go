@@ -42,7 +42,10 @@ func (m *Model) Ask(name string, l engine.Learner) (*ask.Model, error) {
 		Whole: m.DequantisedColumns(), Pairwise: ask.IsPairwise(m.Network),
 		Labelled: func() (*ask.Labelled, error) { return m.labelled(name) },
 	}
-	if out.Tails = m.fitTails(w.Theta, BetaOf(m)); out.Tails != nil && out.Tails.Shape == tails.Own { // Its conditionals need no wall.
+	if out.Tails, err = m.tails().fit(w.Theta, BetaOf(m)); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	if out.Tails != nil && out.Tails.Shape == tails.Own { // Its conditionals need no wall.
 		out.Energy = out.Tails.Energy()
 	}
 	if box, walled := m.Config.Sampler.Bounds(); walled {

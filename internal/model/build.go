@@ -217,7 +217,7 @@ func (m *Model) buildNetwork(own models.Network, stored *Constants) error {
 		return err
 	}
 	if energy, ok := m.Network.(models.Energy); ok && m.Kind() == Plain {
-		m.probeLayersLater(energy)
+		m.whitener().probeLayersLater(energy)
 		return newPlainRecipe(m).setMixtureBase(stored)
 	}
 	return nil

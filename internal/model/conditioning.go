@@ -99,14 +99,14 @@ func (ins inspector) noteRows(density bool) (c Conditioning) {
 	if text := describeOutliers(d, columns, n); text != "" {
 		c.Notes = append(c.Notes, advice.Warnf(CodeOutliers, "%s", text).With(": ", advice.Say("remove or clip the outliers, or take the logarithm of the column")))
 	}
-	if text := describeScales(d, columns); text != "" && !ins.model.isWhitened() && !ins.model.needsOwnUnits() {
+	if text := describeScales(d, columns); text != "" && !ins.model.whitener().isWhitened() && !ins.model.needsOwnUnits() {
 		c.Notes = append(c.Notes, advice.Warnf(CodeColumnScales, "%s", text).With(": use ", advice.Set("data.standardise", true)))
 	}
 	if !density || d.Dim > domain.MaxSubspaceDim || len(d.Categories) > 0 { // the indicators of a category add up to 1
 		return c
 	}
 	found := findSubspace(d, n, columns)
-	if (found.Thin != nil || found.Broken) && !ins.model.isWhitened() {
+	if (found.Thin != nil || found.Broken) && !ins.model.whitener().isWhitened() {
 		c.Notes = append(c.Notes, ins.describeThinDirection(found).WarnIf(ins.model.Config.Loss.DataNoise == 0))
 	}
 	if found.Exact == nil && found.Thin == nil {
@@ -144,7 +144,7 @@ func (ins inspector) noteCorrelation(rows []float64) []advice.Finding {
 	)
 	dim := ins.model.Data.Dim
 	n := len(rows) / dim
-	if ins.model.Kind() != Plain || !ins.model.Config.CheckRecipe().IsPlain || ins.model.domain != nil || n < minRowsPerDim*dim || ins.model.isWhitened() {
+	if ins.model.Kind() != Plain || !ins.model.Config.CheckRecipe().IsPlain || ins.model.domain != nil || n < minRowsPerDim*dim || ins.model.whitener().isWhitened() {
 		return nil
 	}
 	var correlations mat.SymDense

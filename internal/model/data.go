@@ -236,6 +236,7 @@ func (m *Model) HasSampledRows() bool { return m.sampled }
 // trainingRows returns the training rows, and reads them if the run was opened without. It returns nil if they are not available, have
 // changed, or are too many.
 func (m *Model) trainingRows() *datasets.Dataset {
+	const maxRereadNumbers = 1 << 26 // largest number of values to read from the data only for this
 	if m.Data.N() > 0 || m.facts == nil {
 		return m.Data
 	}

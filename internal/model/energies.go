@@ -49,7 +49,10 @@ func (m *Model) EnergiesAgain(ctx context.Context, b *backend.Backend, compiled 
 	}
 	encoding := m.recipe().encoding()
 	states, logDets := encoding.encodePoints(x)
-	delivered := m.deliverEnergy(theta)
+	delivered, err := m.tails().deliverEnergy(theta)
+	if err != nil {
+		return nil, err
+	}
 	out, err := energiesAt(ctx, b, compiled, delivered, theta, states, scores)
 	if err != nil {
 		return nil, err

@@ -39,7 +39,7 @@ func DescribeDensity(m *Model, l engine.Learner) (d exporter.Density, err error)
 		d.Box = domain.NewBox(box.Lo, box.Hi, m.Data.Dim)
 	}
 	if d.Weights, err = l.Theta(); err == nil {
-		d.OfStates = m.deliverEnergy(d.Weights)
+		d.OfStates, err = m.tails().deliverEnergy(d.Weights)
 	}
 	return d, err
 }

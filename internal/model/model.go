@@ -26,10 +26,9 @@ const ExperimentFile = "experiment.yaml"
 // CutsFolder, in a run's folder, has its checkpoints.
 const CutsFolder = "cuts"
 
-// Model has the components of an experiment, before any device is opened.
+// Model has the components of an experiment, before any device is opened. What only one recipe or one job needs belongs to a type of its
+// own, see the package comment.
 type Model struct {
-	firstParams string // the file of a new training's first weights, if it is not train.params
-
 	Config     *experiment.Config // with all defaults filled in
 	Data, Test *datasets.Dataset
 	Network    models.Network   // a models.Energy, f of E = f − log Base, or a models.Field
@@ -64,6 +63,7 @@ type Model struct {
 	factsFile func() ([]checkpoint.Tensor, error)
 	rowsNote  string // for rows that agree with the facts of an earlier version; "" if there is nothing to say
 
+	firstParams string             // the file of a new training's first weights, if it is not train.params
 	earlierRows *dependence.Record // of the model at which the training began; nil for a cold start
 	otherRows   *dependence.Record // of weights that have replaced the trained ones, see [Model.WithParams]; else nil
 
@@ -84,7 +84,7 @@ type Model struct {
 	reference  *models.NormalMixture       // see [ReferenceMixture]
 	ellipsoid  flat.Base                   // see [Constants]
 	beta       *float64                    // of the blend for the trained weights, see [WithBeta]; nil if it is not known
-	knownTails *fitonce.Memo[*tails.Tails] // see [Model.fitTails]
+	knownTails *fitonce.Memo[*tails.Tails] // see [tailsFitter.fit]
 	findLayers func() whiten.Layers        // of a plain energy's network; else nil
 	ownKernel  bool                        // the caller brings the kernel, which moves in the units of the states
 

@@ -22,11 +22,11 @@ type ModelFile struct {
 	Constants *Constants // nil if they need data that are missing
 	Why       error      // the error for these data
 
-	names      *datasets.About            // of its columns, categories and classes; nil if they are not known
-	rows       *dependence.Record         // that it has seen; nil if they are not known
-	blend      []checkpoint.Tensor        // see [Model.blendTensors]
-	listTails  func() []checkpoint.Tensor // see [Model.listTailsTensors]; nil without a model
-	checkpoint string                     // see [MarkCheckpoint]
+	names      *datasets.About                     // of its columns, categories and classes; nil if they are not known
+	rows       *dependence.Record                  // that it has seen; nil if they are not known
+	blend      []checkpoint.Tensor                 // see [Model.blendTensors]
+	listTails  func() ([]checkpoint.Tensor, error) // see [tailsFitter.listTensors]; nil without a model
+	checkpoint string                              // see [MarkCheckpoint]
 }
 
 // checkpointKey, in the metadata of a file in the folder of an unfinished run, has the digest of the checkpoint with the same weights.
@@ -75,7 +75,7 @@ func NewModelFile(cfg *experiment.Config, cut *checkpoint.Cut) (*ModelFile, erro
 func (m *Model) ModelFile(params []checkpoint.Tensor) (*ModelFile, error) {
 	c := m.Constants()
 	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c, names: namesOf(datasets.AboutOf(m.Data, nil)), rows: m.recordRows(), blend: m.blendTensors()}
-	file.listTails = func() []checkpoint.Tensor { return m.listTailsTensors(params) }
+	file.listTails = func() ([]checkpoint.Tensor, error) { return m.tails().listTensors(params) }
 	if m.Own {
 		return file, nil
 	}
@@ -97,7 +97,11 @@ func (m *ModelFile) WriteWhole(path string) error {
 	}
 	more := slices.Concat(m.Constants.tensors(), m.blend)
 	if m.listTails != nil {
-		more = append(more, m.listTails()...)
+		ofTails, err := m.listTails()
+		if err != nil {
+			return fmt.Errorf("%s: %w", path, err)
+		}
+		more = append(more, ofTails...)
 	}
 	return m.write(path, more)
 }

@@ -119,7 +119,7 @@ func (m plainRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	if err := m.setStudentBase(&chains.Spec, stored); err != nil {
 		return err
 	}
-	if m.model.Data.ScaleNote() != "" && m.model.denseLayers() != nil && len(m.model.Config.Loss.Terms) == 0 {
+	if m.model.Data.ScaleNote() != "" && m.model.whitener().denseLayers() != nil && len(m.model.Config.Loss.Terms) == 0 {
 		m.model.dropScaleNote()
 	}
 	return nil

@@ -84,8 +84,8 @@ func (m *Model) recipe() recipe {
 	return plain
 }
 
-// A recipe is what differs between families of models. Each embeds plainRecipe, and overrides what it does differently. None
-// embeds the model, since the compiler would write a wrapper for each of its methods in every recipe.
+// A recipe is what differs between families of models. Each embeds plainRecipe, overrides what it does differently, and has the type with
+// its own state, such as [Tabular]. None embeds the model, since the compiler would write a wrapper for each of its methods in every recipe.
 type recipe interface {
 	builder
 	samplingRecipe

@@ -100,7 +100,7 @@ func (m plainRecipe) fitReference(spec *engine.Spec, fitsWall bool) error {
 		}
 		fitted = dropComponents(found, 1)
 	}
-	if fitsWall && spec.Flat != nil && m.model.asksToWhiten() {
+	if fitsWall && spec.Flat != nil && m.model.whitener().isAsked() {
 		m.fitEllipsoid(fitted)
 		spec.Flat = m.model.ellipsoid
 	}

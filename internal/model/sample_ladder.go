@@ -72,10 +72,8 @@ func (sm Sampler) trainingStates() *datasets.Dataset {
 	return sm.model.recipe().startingStates(sm.model.trainingRows())
 }
 
-const (
-	maxStartingRows  = 2000    // rows of the data from which other starting points are selected
-	maxRereadNumbers = 1 << 26 // largest number of values to read from the data only for this
-)
+// maxStartingRows limits the rows of the data from which other starting points are selected.
+const maxStartingRows = 2000
 
 // StartingRows returns training rows [n·dim] from which chains start to check a ladder; nil if there are none.
 func (sm Sampler) StartingRows() []float32 {

@@ -6,6 +6,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -26,51 +27,71 @@ const tailsFormula = "; tails = [shape, level, inner] changes that energy far fr
 	"shape 2 has no wall, shapes 3 and 4 have c + k log(1 + (w - c)/k) for w > c, shapes 1 and 4 move z towards the mean until w <= c " +
 	"before f gets it, and shape 1 loses min(1, 2 max(0, r - inner)^2) of its excess over level - log tails.floor(z), a Student mixture"
 
-// hasTails reports whether the model is a density with a wall or a mixture as its base.
-func (m *Model) hasTails() bool {
-	return m.Kind() == Plain && (withoutBlend(m.chains.Spec).Flat != nil || m.Mixture != nil && m.ellipsoid != nil) && !m.NoLaw && m.WhyNoDensity() == ""
+// A tailsFitter fits the tails of a model to its weights, and remembers the last ones.
+type tailsFitter struct {
+	model *Model
+	known *fitonce.Memo[*tails.Tails]
 }
 
-// describeForTails returns a model that has tails as package tails needs it: the network alone, or with a β its blend.
-func (m *Model) describeForTails(beta *float64) tails.Model {
-	spec := withoutBlend(m.chains.Spec)
+func (m *Model) tails() tailsFitter { return tailsFitter{m, m.knownTails} }
+
+// apply reports whether the model is a density with a wall or a mixture as its base.
+func (tf tailsFitter) apply() bool {
+	return tf.model.Kind() == Plain && (withoutBlend(tf.model.chains.Spec).Flat != nil || tf.model.Mixture != nil && tf.model.ellipsoid != nil) && !tf.model.NoLaw && tf.model.WhyNoDensity() == ""
+}
+
+// describe returns a model that has tails as package tails needs it: the network alone, or with a β its blend.
+func (tf tailsFitter) describe(beta *float64) tails.Model {
+	spec := withoutBlend(tf.model.chains.Spec)
 	enclose := func(network models.Energy) models.Energy {
 		whole := spec
 		if whole.Network = network; beta != nil {
-			whole = BlendSpec(m, whole, *beta)
+			whole = BlendSpec(tf.model, whole, *beta)
 		}
 		return whole.Energy()
 	}
 	isStructured := func() (bool, error) {
-		if beta != nil || m.students.base != nil {
+		if beta != nil || tf.model.students.base != nil {
 			return false, nil
 		}
-		return flat.IsStructured(m.Network.(models.Energy), m.measureSpread())
+		return flat.IsStructured(tf.model.Network.(models.Energy), tf.model.measureSpread())
 	}
-	return tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Flat, Ellipsoid: EllipsoidOf(m), IsStructured: isStructured,
-		Domain: m.domain, Coordinates: m.coordinates, Mixture: m.fittedMixture(), Spread: m.Gaussian, Rows: m.TrainingRows()}
+	return tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Flat, Ellipsoid: EllipsoidOf(tf.model), IsStructured: isStructured,
+		Domain: tf.model.domain, Coordinates: tf.model.coordinates, Mixture: tf.model.fittedMixture(), Spread: tf.model.Gaussian, Rows: tf.model.TrainingRows()}
 }
 
-// fitTails returns the tails for some weights of the network alone, or with a β for their blend; nil if the model has none.
-func (m *Model) fitTails(theta []float32, beta *float64) *tails.Tails {
-	if !m.hasTails() {
-		return nil
+// fit returns the tails for some weights of the network alone, or with a β for their blend. They are nil if none apply, and for a network
+// that only XLA can evaluate, which keeps the energy of its chains.
+func (tf tailsFitter) fit(theta []float32, beta *float64) (*tails.Tails, error) {
+	if !tf.apply() {
+		return nil, nil
 	}
 	weights, setting := backend.To64(theta), ""
 	if beta != nil {
 		setting = fmt.Sprint(*beta)
 	}
-	// A network that only XLA can evaluate keeps the energy of its chains.
-	found, _ := m.knownTails.Of(weights, setting, func() (*tails.Tails, error) { return tails.Fit(m.describeForTails(beta), weights) })
-	return found
+	return tf.known.Of(weights, setting, func() (*tails.Tails, error) {
+		found, err := tails.Fit(tf.describe(beta), weights)
+		if err == nil {
+			return found, nil
+		}
+		if flat.NeedsXLA(tf.model.Network.(models.Energy)) {
+			return nil, nil
+		}
+		return nil, fmt.Errorf("the tails of the energy: %w", err)
+	})
 }
 
 // deliverEnergy returns the energy of states that the model has with some weights.
-func (m *Model) deliverEnergy(theta []float32) models.Energy {
-	if t := m.fitTails(theta, BetaOf(m)); t != nil {
-		return t.Energy()
+func (tf tailsFitter) deliverEnergy(theta []float32) (models.Energy, error) {
+	t, err := tf.fit(theta, BetaOf(tf.model))
+	switch {
+	case err != nil:
+		return nil, err
+	case t == nil:
+		return tf.model.chains.Spec.Energy(), nil
 	}
-	return m.chains.Spec.Energy()
+	return t.Energy(), nil
 }
 
 // BlendLearner returns a learner with the weights of l whose energies are those of their blend for a β.
@@ -86,7 +107,7 @@ type tailsLearner struct {
 
 // WithTails returns a learner with the weights of l whose energies are the delivered ones: of a blend if those of l are.
 func WithTails(m *Model, l engine.Learner) engine.Learner {
-	if !m.hasTails() {
+	if !m.tails().apply() {
 		return l
 	}
 	return tailsLearner{l, m}
@@ -100,7 +121,7 @@ func (l tailsLearner) Energies(x []float32) ([]float64, error) {
 	}
 	energies, err := l.Learner.Energies(x)
 	states, dim := backend.To64(x), l.model.Data.Dim
-	beyond := l.model.describeForTails(beta).FindBeyond(states)
+	beyond := l.model.tails().describe(beta).FindBeyond(states)
 	if err != nil || beyond == nil {
 		return energies, err
 	}
@@ -108,7 +129,10 @@ func (l tailsLearner) Energies(x []float32) ([]float64, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := l.model.fitTails(theta, beta)
+	t, err := l.model.tails().fit(theta, beta)
+	if err != nil {
+		return nil, err
+	}
 	if t == nil {
 		return energies, nil
 	}
@@ -119,22 +143,22 @@ func (l tailsLearner) Energies(x []float32) ([]float64, error) {
 	return energies, err
 }
 
-// listTailsTensors returns what a file needs to give the model with some parameters its tails; nil if it has none.
-func (m *Model) listTailsTensors(params []checkpoint.Tensor) []checkpoint.Tensor {
-	if !m.hasTails() {
-		return nil
+// listTensors returns what a file needs to give the model with some parameters its tails; nil if it has none.
+func (tf tailsFitter) listTensors(params []checkpoint.Tensor) ([]checkpoint.Tensor, error) {
+	if !tf.apply() {
+		return nil, nil
 	}
-	theta, _, err := checkpoint.FitParams(m.Network, params)
+	theta, _, err := checkpoint.FitParams(tf.model.Network, params)
 	if err != nil { // The file of a program's own loop has no weights, and those of a training that has diverged are not finite.
-		return nil
+		return nil, nil
 	}
-	t := m.fitTails(theta, BetaOf(m))
+	t, err := tf.fit(theta, BetaOf(tf.model))
 	if t == nil {
-		return nil
+		return nil, err
 	}
 	out := vector(tailsKey, t.Numbers())
 	if numbers := t.Floor.Numbers(); numbers != nil {
 		out = append(out, checkpoint.Tensor{Name: floorKey, Shape: []int{len(numbers)}, Data: numbers})
 	}
-	return out
+	return out, nil
 }

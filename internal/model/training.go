@@ -88,7 +88,7 @@ func (m *Model) training() engine.TrainerConfig {
 	cfg.Spec = withoutBlend(cfg.Spec)
 	cfg.Tempering = m.Config.Tempering
 	cfg.FirstStates = m.firstStates()
-	cfg.Spec.Whitening = m.preconditioner()
+	cfg.Spec.Whitening = m.whitener().preconditioner()
 	cfg.Spec.Regularisation = m.regularisation()
 	cfg.Spec.Past = cfg.Tempering.Path == tempering.PathTrajectory
 	cfg.Spec.Sampler.Steps = cmp.Or(m.Config.Train.ChainSteps, cfg.Spec.Sampler.Steps)

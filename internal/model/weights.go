@@ -162,7 +162,7 @@ func FirstWeights(m *Model, params string) (theta []float32, notes []string, err
 	case m.Config.Train.Params != "":
 		w, err = readKeptWeights(m.Config)
 	default:
-		theta, notes = m.repairFirstWeights()
+		theta, notes = m.whitener().repairFirstWeights()
 		return theta, notes, nil
 	}
 	if w == nil || err != nil {

@@ -19,10 +19,15 @@ import (
 
 // This file has train.whiten for the weights of a plain energy; docs/decisions/051-plain-recipe.md has the reasons.
 
-// asksToWhiten reports whether train.whiten is on.
-func (m *Model) asksToWhiten() bool {
-	asked := m.Config.Train.Whiten
-	return asked != nil && *asked && m.Kind() == Plain
+// A whitener finds the dense layers of a network that read the rows, and makes up for the units and correlations of these.
+type whitener struct{ model *Model }
+
+func (m *Model) whitener() whitener { return whitener{m} }
+
+// isAsked reports whether train.whiten is on.
+func (wh whitener) isAsked() bool {
+	asked := wh.model.Config.Train.Whiten
+	return asked != nil && *asked && wh.model.Kind() == Plain
 }
 
 // readProbedRows returns the training rows [n·dim] that say where a network is probed; nil if they are missing.
@@ -41,42 +46,44 @@ func (m *Model) measureSpread() *flat.Spread {
 	return flat.MeasureSpread(m.readProbedRows(), m.Data.Dim)
 }
 
-// probeLayersLater lets [Model.denseLayers] probe a network once. One that Go cannot evaluate has no known layers.
-func (m *Model) probeLayersLater(network models.Energy) {
-	m.findLayers = sync.OnceValue(func() whiten.Layers {
-		layers, _ := whiten.FindLayers(network, m.measureSpread())
+// probeLayersLater lets [whitener.denseLayers] probe a network once. One that Go cannot evaluate has no known layers.
+func (wh whitener) probeLayersLater(network models.Energy) {
+	wh.model.findLayers = sync.OnceValue(func() whiten.Layers {
+		layers, _ := whiten.FindLayers(network, wh.model.measureSpread())
 		return layers
 	})
 }
 
 // denseLayers returns the layers that a training whitens.
-func (m *Model) denseLayers() whiten.Layers {
-	if !m.asksToWhiten() || m.findLayers == nil || m.Data.N() == 0 {
+func (wh whitener) denseLayers() whiten.Layers {
+	if !wh.isAsked() || wh.model.findLayers == nil || wh.model.Data.N() == 0 {
 		return nil
 	}
-	return m.findLayers()
+	return wh.model.findLayers()
 }
 
 // isWhitened reports whether a training makes up for the units and the correlations of the rows.
-func (m *Model) isWhitened() bool { return m.fittedMixture() != nil && m.denseLayers() != nil }
+func (wh whitener) isWhitened() bool {
+	return wh.model.fittedMixture() != nil && wh.denseLayers() != nil
+}
 
 // preconditioner returns that of the dense layers; nil unless train.whiten is on. Without a mixture, it only standardises the columns.
-func (m *Model) preconditioner() *whiten.Preconditioner {
-	if !m.asksToWhiten() || m.Data.N() == 0 {
+func (wh whitener) preconditioner() *whiten.Preconditioner {
+	if !wh.isAsked() || wh.model.Data.N() == 0 {
 		return nil
 	}
-	q, in := m.describeRows()
+	q, in := wh.describeRows()
 	mean, matrix := q.Whitening()
 	mean, matrix = backend.Single(in.Embed(mean)), in.Expand(matrix, 1/flat.IgnoredWidth)
-	return whiten.New(m.Network, m.denseLayers(), mean, matrix)
+	return whiten.New(wh.model.Network, wh.denseLayers(), mean, matrix)
 }
 
 // describeRows returns the fitted mixture with its coordinates, or else the diagonal Gaussian of all columns.
-func (m *Model) describeRows() (*models.NormalMixture, domain.Coordinates) {
-	if q := m.fittedMixture(); q != nil {
-		return q, m.coordinates
+func (wh whitener) describeRows() (*models.NormalMixture, domain.Coordinates) {
+	if q := wh.model.fittedMixture(); q != nil {
+		return q, wh.model.coordinates
 	}
-	return toMixture(m.fitted), domain.Coordinates{}
+	return toMixture(wh.model.fitted), domain.Coordinates{}
 }
 
 // toMixture returns a Gaussian as a mixture of one component.
@@ -93,7 +100,7 @@ const (
 	judgedStream = 51
 )
 
-// repairNote is the note of [Model.repairFirstWeights].
+// repairNote is the note of [whitener.repairFirstWeights].
 const repairNote = "the network is untrained and not made for the units of these rows, so its first layer is scaled to them; " +
 	"train.whiten: false keeps the first weights"
 
@@ -108,22 +115,22 @@ func CodeOfFirstWeights(note string) string {
 // repairFirstWeights returns other first weights [P], with a note, for a dense network whose first layers do not suit the units of the
 // rows. It returns nil for all others, and for one that has learnt to live with that: it explains the rows, or it has loss terms, by whose
 // measure it may be trained.
-func (m *Model) repairFirstWeights() (repaired []float32, notes []string) {
-	if len(m.Config.Loss.Terms) > 0 || m.denseLayers() == nil {
+func (wh whitener) repairFirstWeights() (repaired []float32, notes []string) {
+	if len(wh.model.Config.Loss.Terms) > 0 || wh.denseLayers() == nil {
 		return nil, nil
 	}
-	rows := m.readProbedRows()
-	theta := models.InitParams(m.Network, m.Config.Seed)
-	if m.denseLayers().MeasureMismatch(m.Network, theta, rows) <= whiten.MaxMismatch {
+	rows := wh.model.readProbedRows()
+	theta := models.InitParams(wh.model.Network, wh.model.Config.Seed)
+	if wh.denseLayers().MeasureMismatch(wh.model.Network, theta, rows) <= whiten.MaxMismatch {
 		return nil, nil
 	}
-	q, in := m.describeRows()
+	q, in := wh.describeRows()
 	wide := *q
 	wide.Widths = floats.ScaleTo(slices.Clone(wide.Widths), 2, wide.Widths)
-	if m.measureGain(theta, rows, &wide, in) > negligibleNats {
+	if wh.model.measureGain(theta, rows, &wide, in) > negligibleNats {
 		return nil, nil
 	}
-	m.preconditioner().MapWeights(theta)
+	wh.preconditioner().MapWeights(theta)
 	return backend.To32(theta), []string{repairNote}
 }
 

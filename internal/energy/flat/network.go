@@ -147,6 +147,18 @@ func Probe(network models.Energy, theta []float64, use func(Evaluator) error) er
 	return onGo(network, theta, func(at Evaluator, _ *backend.Backend) error { return use(at) })
 }
 
+// NeedsXLA reports whether the Go backend lacks an operation or a type of a network, so that it cannot evaluate it under any weights. That
+// backend has no common error for these, so the network is tried at one point. A backend that does not open says nothing about it.
+func NeedsXLA(network models.Energy) bool {
+	isOpen := false
+	err := Probe(network, make([]float64, models.NumParams(network)), func(at Evaluator) error {
+		isOpen = true
+		_, _, err := at(make([]float64, network.Dim()))
+		return err
+	})
+	return isOpen && err != nil
+}
+
 // onGo calls use with a network on the Go backend, which needs no plugin, and gives the same answer on every machine.
 func onGo(network models.Energy, theta []float64, use func(Evaluator, *backend.Backend) error) error {
 	const rowsPerCall = 32
