@@ -45,15 +45,16 @@ func HasStudentBase(m *Model) bool { return m.students.base != nil }
 
 // setLarge takes the large mixture of a trained model. A new one that may become a blend fits it when it is first needed.
 func (st studentMixtures) setLarge() {
-	if st.model.facts != nil {
-		st.large = func() *students.Mixture { return st.model.facts.large }
+	m := st.model
+	if m.facts != nil {
+		st.large = func() *students.Mixture { return m.facts.large }
 		return
 	}
 	st.large = sync.OnceValue(func() *students.Mixture {
-		if cmp.Or(st.model.Data.Validation, st.model.Test).N() == 0 || WhyNoBlend(st.model) != "" {
+		if cmp.Or(m.Data.Validation, m.Test).N() == 0 || WhyNoBlend(m) != "" {
 			return nil
 		}
-		large, _ := st.fitLarge(st.model.Config.Loss.DataNoise) // The fit of the reference has reported the faults of the rows.
+		large, _ := st.fitLarge(m.Config.Loss.DataNoise) // The fit of the reference has reported the faults of the rows.
 		return large
 	})
 }
@@ -70,11 +71,12 @@ func (st studentMixtures) largeMixture() *students.Mixture {
 // a weaker baseline would hide what it costs to do without one, as the default base of a program's own loop does. Images have baselines of
 // their own, and toy distributions their true density.
 func (st studentMixtures) hasLargeBaseline() bool {
-	if st.model.Kind() != Plain {
+	m := st.model
+	if m.Kind() != Plain {
 		return false
 	}
-	_, _, _, isImage := st.model.Data.Image()
-	return st.model.fittedMixture() != nil || st.model.Config.CheckRecipe().Level >= experiment.RecipeAllowsMixture && !isImage && st.model.Data.Law == nil
+	_, _, _, isImage := m.Data.Image()
+	return m.fittedMixture() != nil || m.Config.CheckRecipe().Level >= experiment.RecipeAllowsMixture && !isImage && m.Data.Law == nil
 }
 
 // FitBaseline returns the large mixture of the training rows without noise, normalised within the model's domain; nil if the model is not
@@ -107,22 +109,24 @@ func countLargeRows(rank int) int {
 
 // findSmallMixture returns the mixture of the training rows at which a fit with Student tails begins. It fits one if the model has none.
 func (st studentMixtures) findSmallMixture() (*models.NormalMixture, error) {
-	if st.model.Mixture != nil && st.model.Config.Train.WarmBase == keepBase { // That one describes other rows.
-		return st.model.fitBaseMixture()
+	m := st.model
+	if m.Mixture != nil && m.Config.Train.WarmBase == keepBase { // That one describes other rows.
+		return m.fitBaseMixture()
 	}
-	if small := st.model.fittedMixture(); small != nil {
+	if small := m.fittedMixture(); small != nil {
 		return small, nil
 	}
-	return st.model.searchMixture(st.model.Data, models.NumParams(st.model.Network))
+	return m.searchMixture(m.Data, models.NumParams(m.Network))
 }
 
 // fitLarge fits it to the training rows with normal noise of a standard deviation.
 func (st studentMixtures) fitLarge(noise float64) (*students.Mixture, error) {
+	m := st.model
 	small, err := st.findSmallMixture()
 	if err != nil {
 		return nil, fmt.Errorf("the large mixture: %w", err)
 	}
-	rows, o := st.model.selectMixtureRows(st.model.Data, countLargeRows(small.Dim()))
+	rows, o := m.selectMixtureRows(m.Data, countLargeRows(small.Dim()))
 	o.Noise = noise
 	large, err := mixturefit.FitStudents(rows, small.Dim(), small, o)
 	if err != nil {
@@ -130,11 +134,11 @@ func (st studentMixtures) fitLarge(noise float64) (*students.Mixture, error) {
 	}
 	large = st.ofStates(large)
 	inside := 1.0
-	if st.model.bounds().HasBounds() {
-		states, _ := st.model.drawInside(large, rng.New(st.model.Config.Seed, rng.Evaluate, blendStream, 0), domain.CountedDraws)
-		inside = float64(max(1, len(states)/st.model.Data.Dim)) / domain.CountedDraws
+	if m.bounds().HasBounds() {
+		states, _ := m.drawInside(large, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 0), domain.CountedDraws)
+		inside = float64(max(1, len(states)/m.Data.Dim)) / domain.CountedDraws
 	}
-	return large.Scale(-math.Log(inside) - st.model.coordinates.LogVolume()), nil
+	return large.Scale(-math.Log(inside) - m.coordinates.LogVolume()), nil
 }
 
 // ofStates returns a mixture of the model's coordinates as one of its states.

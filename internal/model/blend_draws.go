@@ -227,8 +227,9 @@ func (b *blendWeigher) resample(ctx context.Context, stream *rng.Stream, n int) 
 
 // resampleBlend returns n samples of a blend, [n·dim], with its log Z. The error may be errNeedsLadder.
 func (sm Sampler) resampleBlend(ctx context.Context, b *backend.Backend, w Snapshot, n int, seed uint64) ([]float32, *Weighed, error) {
-	weigher := &blendWeigher{model: sm.model, backend: b, network: withoutBlend(sm.model.chains.Spec).Energy(), theta: w.Theta, q: MixtureOfBlend(sm.model), beta: *sm.model.beta,
-		block: max(1, min(blockDraws, blockNumbers/sm.model.Data.Dim))}
+	m := sm.model
+	weigher := &blendWeigher{model: m, backend: b, network: withoutBlend(m.chains.Spec).Energy(), theta: w.Theta, q: MixtureOfBlend(m), beta: *m.beta,
+		block: max(1, min(blockDraws, blockNumbers/m.Data.Dim))}
 	defer weigher.compiled.Close()
 	samples, weighed, err := weigher.resample(ctx, rng.New(seed, rng.Sample, 0, directStream), max(n, MinBlendESS))
 	if err != nil {

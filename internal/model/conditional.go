@@ -220,14 +220,15 @@ func (cx Contexts) writeBatch(step int, into []float32) error {
 
 // checkNetwork checks that the network takes the contexts that the data have.
 func (cx Contexts) checkNetwork() error {
-	takes, have := models.ContextDim(cx.model.Network), cx.Dim()
+	m := cx.model
+	takes, have := models.ContextDim(m.Network), cx.Dim()
 	switch {
 	case takes == have:
 		return nil
 	case have == 0:
-		return advice.Keyf("data.context", "missing, and %s takes a context of %d numbers", cx.model.ModelName(), takes)
+		return advice.Keyf("data.context", "missing, and %s takes a context of %d numbers", m.ModelName(), takes)
 	case takes == 0:
-		return advice.Keyf("model", "%s takes no context, and the data %s have one: want a models.ContextEnergy or a models.ContextField", cx.model.ModelName(), cmp.Or(cx.model.Data.Name, "given"))
+		return advice.Keyf("model", "%s takes no context, and the data %s have one: want a models.ContextEnergy or a models.ContextField", m.ModelName(), cmp.Or(m.Data.Name, "given"))
 	}
-	return advice.Keyf("model", "%s takes contexts of %d numbers, those of the data %s have %d", cx.model.ModelName(), takes, cx.model.Data.Name, have)
+	return advice.Keyf("model", "%s takes contexts of %d numbers, those of the data %s have %d", m.ModelName(), takes, m.Data.Name, have)
 }

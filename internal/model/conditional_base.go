@@ -72,7 +72,8 @@ func (m conditionalRecipe) trialGain(states *datasets.Dataset, base string) (flo
 // bestGain trains a conditional model with a mixture, and returns its best gain over that on the validation rows, in nats.
 func (cx Contexts) bestGain(ctx context.Context) (best float64, err error) {
 	const looks, maxRows = 3, 2000
-	b, l, err := cx.model.Open(ctx, backend.Options{})
+	m := cx.model
+	b, l, err := m.Open(ctx, backend.Options{})
 	if err != nil {
 		return 0, err
 	}
@@ -88,12 +89,12 @@ func (cx Contexts) bestGain(ctx context.Context) (best float64, err error) {
 		return 0, err
 	}
 	defer solver.Close()
-	held := cx.model.Data.Validation
+	held := m.Data.Validation
 	n := min(held.N(), maxRows)
-	ranking := contexts.NewRanking(solver, held.Block(0, n), held.Context.Block(0, n), cx.model.Config.Seed)
+	ranking := contexts.NewRanking(solver, held.Block(0, n), held.Context.Block(0, n), m.Config.Seed)
 	best = -hopelessLag
 	for look := 1; look <= looks && (look == 1 || best > -hopelessLag); look++ {
-		for l.Step() < cx.model.Steps*look/looks {
+		for l.Step() < m.Steps*look/looks {
 			if _, err := l.TrainStep(); err != nil {
 				return best, nil // a training that diverges has lost the trial
 			}

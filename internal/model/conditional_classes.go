@@ -86,7 +86,8 @@ const classStream = 70
 
 // SampleClass draws o.Samples states of one class from so many ladders, with an exact kernel. The result has their round and log Z.
 func (cx Contexts) SampleClass(ctx context.Context, b *backend.Backend, w Snapshot, label, ladders int, o DrawOptions) (*Samples, error) {
-	cfg, err := cx.model.Sampler().LogZConfig(w, rng.Uint64(o.Seed, rng.Sample, uint64(label), classStream, 0))
+	m := cx.model
+	cfg, err := m.Sampler().LogZConfig(w, rng.Uint64(o.Seed, rng.Sample, uint64(label), classStream, 0))
 	if err != nil {
 		return nil, err
 	}
@@ -96,12 +97,12 @@ func (cx Contexts) SampleClass(ctx context.Context, b *backend.Backend, w Snapsh
 		o.Scans = max(o.Scans, (o.Samples+ladders-1)/ladders*o.Gap)
 	}
 	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan}
-	got, _, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(cx.model, cx.model.Sampler().Sharded(temper)))
+	got, _, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(m, m.Sampler().Sharded(temper)))
 	if err != nil {
 		return nil, err
 	}
-	got.Name = cx.model.Config.Name
-	return &Samples{X: got.X, Labels: slices.Repeat([]int32{int32(label)}, len(got.X)/cx.model.Data.Dim), Chains: ladders,
+	got.Name = m.Config.Name
+	return &Samples{X: got.X, Labels: slices.Repeat([]int32{int32(label)}, len(got.X)/m.Data.Dim), Chains: ladders,
 		Tempering: got, Round: got.Final(), Accept: got.Final().Accept}, nil
 }
 

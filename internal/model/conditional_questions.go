@@ -17,23 +17,24 @@ import (
 // NewSolver returns the solver for the questions to a conditional model with the weights w. The caller closes it. An energy is always
 // answered as the density exp(−E), with an exact kernel; the error says why it has none.
 func (cx Contexts) NewSolver(b *backend.Backend, w Snapshot) (*contexts.Solver, error) {
-	of := contexts.Model{Dim: cx.model.Data.Dim, Width: cx.Dim(), Weights: w.Theta, Transform: cx.model.table.transform}
-	if cx.model.Field() != nil {
-		if !cx.model.Config.Sampler.IsFlow() {
-			return nil, advice.Keyf("sampler.kind", "%s for a conditional field, want flow", cx.model.Config.Sampler.Kind)
+	m := cx.model
+	of := contexts.Model{Dim: m.Data.Dim, Width: cx.Dim(), Weights: w.Theta, Transform: m.table.transform}
+	if m.Field() != nil {
+		if !m.Config.Sampler.IsFlow() {
+			return nil, advice.Keyf("sampler.kind", "%s for a conditional field, want flow", m.Config.Sampler.Kind)
 		}
-		of.Flow = new(cx.model.Sampler().separateRuns(cx.model.Network, w, DrawOptions{}))
+		of.Flow = new(m.Sampler().separateRuns(m.Network, w, DrawOptions{}))
 		return contexts.NewSolver(b, of), nil
 	}
 	var err error
-	if of.Ladder, err = cx.model.Sampler().LogZConfig(w, 0); err != nil {
+	if of.Ladder, err = m.Sampler().LogZConfig(w, 0); err != nil {
 		return nil, err
 	}
-	of.Mixture, of.Spread = cx.model.chains.Spec.ContextReference, cx.model.Gaussian
-	if of.Corrects = cx.CorrectsMixture() && cx.model.Config.Model.Normalise != nil && of.Ladder.Spec.Base != nil; of.Corrects { // earlier runs keep their answers
-		of.IsMixture = w.Step > 0 && cx.model.hasZeroNetwork(w)
+	of.Mixture, of.Spread = m.chains.Spec.ContextReference, m.Gaussian
+	if of.Corrects = cx.CorrectsMixture() && m.Config.Model.Normalise != nil && of.Ladder.Spec.Base != nil; of.Corrects { // earlier runs keep their answers
+		of.IsMixture = w.Step > 0 && m.hasZeroNetwork(w)
 	}
-	if box, walled := cx.model.Config.Sampler.Bounds(); walled {
+	if box, walled := m.Config.Sampler.Bounds(); walled {
 		of.Box = &box
 	}
 	return contexts.NewSolver(b, of), nil

@@ -98,34 +98,36 @@ func (cx Contexts) TrainingStates() *datasets.Dataset {
 // StatesOfRows converts rows [n·dim] like those of a conditional model's Data to states with fixed noise, and returns log |det ∂z/∂y| of
 // each, [n]. A value beyond a bound counts as the bound.
 func (cx Contexts) StatesOfRows(rows []float64) (states, logDets []float64) {
-	dim := cx.model.Data.Dim
-	if logDets = make([]float64, len(rows)/dim); cx.model.table.transform == nil {
+	m := cx.model
+	dim := m.Data.Dim
+	if logDets = make([]float64, len(rows)/dim); m.table.transform == nil {
 		return rows, logDets
 	}
-	states = cx.model.pointsOfRows(rows)
-	stream, noise := rng.New(cx.model.Config.Seed, rng.Dequantise, uint64(len(logDets)), trainNoise), make([]float64, dim)
+	states = m.pointsOfRows(rows)
+	stream, noise := rng.New(m.Config.Seed, rng.Dequantise, uint64(len(logDets)), trainNoise), make([]float64, dim)
 	for i := range logDets {
 		state := states[i*dim:][:dim]
 		for j := range state {
-			state[j], _ = cx.model.table.transform.Numbers[j].Clip(state[j])
+			state[j], _ = m.table.transform.Numbers[j].Clip(state[j])
 		}
 		stream.Floats(noise)
-		logDets[i] = cx.model.table.transform.Forward(state, state, noise)
+		logDets[i] = m.table.transform.Forward(state, state, noise)
 	}
 	return states, logDets
 }
 
 // PointsOfStates converts states [n·dim] of a conditional model, which may be nil or NaN, to the units of the data.
 func (cx Contexts) PointsOfStates(states []float64) []float64 {
+	m := cx.model
 	if states == nil {
 		return nil
 	}
-	if cx.model.table.transform == nil {
-		return cx.model.Constants().Data.Raw(states)
+	if m.table.transform == nil {
+		return m.Constants().Data.Raw(states)
 	}
 	points := slices.Clone(states)
 	for i, z := range states {
-		if n := &cx.model.table.transform.Numbers[i%cx.model.Data.Dim]; !math.IsNaN(z) {
+		if n := &m.table.transform.Numbers[i%m.Data.Dim]; !math.IsNaN(z) {
 			points[i] = n.Recorded(n.Inverse(z))
 		}
 	}
@@ -143,10 +145,11 @@ func (cx Contexts) NodesOfPoints(points []float64) columns.Nodes {
 
 // NodesOfRows is [Contexts.NodesOfPoints] for rows like those of Data.
 func (cx Contexts) NodesOfRows(rows []float64) columns.Nodes {
-	if cx.model.table.transform != nil {
-		return cx.model.table.transform.Nodes(cx.model.pointsOfRows(rows))
+	m := cx.model
+	if m.table.transform != nil {
+		return m.table.transform.Nodes(m.pointsOfRows(rows))
 	}
-	return columns.NodesOfStates(rows, cx.model.Constants().Data.Scale)
+	return columns.NodesOfStates(rows, m.Constants().Data.Scale)
 }
 
 // asTable returns the recipe that passes rows through the transform.

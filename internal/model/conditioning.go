@@ -86,12 +86,13 @@ func (ins inspector) hasUsersRows() bool {
 
 // noteRows implements [Model.Conditioning]. density says whether the model is a density, which needs rows of full rank.
 func (ins inspector) noteRows(density bool) (c Conditioning) {
-	d := ins.model.Data
+	m := ins.model
+	d := m.Data
 	n := min(d.N(), subset.MaxBlock/max(1, d.Dim))
-	if !ins.hasUsersRows() || n < minInspectedRows || ins.model.HasImages() && !HasParticles(ins.model) {
+	if !ins.hasUsersRows() || n < minInspectedRows || m.HasImages() && !HasParticles(m) {
 		return c
 	}
-	rows := subset.Shown(d, n, ins.model.Config.Seed)
+	rows := subset.Shown(d, n, m.Config.Seed)
 	columns := make([]columnSpread, d.Dim)
 	for j := range columns {
 		columns[j] = spreadOf(rows, d.Dim, j)
@@ -99,24 +100,24 @@ func (ins inspector) noteRows(density bool) (c Conditioning) {
 	if text := describeOutliers(d, columns, n); text != "" {
 		c.Notes = append(c.Notes, advice.Warnf(CodeOutliers, "%s", text).With(": ", advice.Say("remove or clip the outliers, or take the logarithm of the column")))
 	}
-	if text := describeScales(d, columns); text != "" && !ins.model.whitener().isWhitened() && !ins.model.needsOwnUnits() {
+	if text := describeScales(d, columns); text != "" && !m.whitener().isWhitened() && !m.needsOwnUnits() {
 		c.Notes = append(c.Notes, advice.Warnf(CodeColumnScales, "%s", text).With(": use ", advice.Set("data.standardise", true)))
 	}
 	if !density || d.Dim > domain.MaxSubspaceDim || len(d.Categories) > 0 { // the indicators of a category add up to 1
 		return c
 	}
 	found := findSubspace(d, n, columns)
-	if (found.Thin != nil || found.Broken) && !ins.model.whitener().isWhitened() {
-		c.Notes = append(c.Notes, ins.describeThinDirection(found).WarnIf(ins.model.Config.Loss.DataNoise == 0))
+	if (found.Thin != nil || found.Broken) && !m.whitener().isWhitened() {
+		c.Notes = append(c.Notes, ins.describeThinDirection(found).WarnIf(m.Config.Loss.DataNoise == 0))
 	}
 	if found.Exact == nil && found.Thin == nil {
 		c.Notes = append(c.Notes, ins.noteCorrelation(rows)...)
 	}
-	if found.Exact != nil && ins.model.domain.Constraints() == 0 {
+	if found.Exact != nil && m.domain.Constraints() == 0 {
 		c.Subspace = &Subspace{d.Dim - found.Exact.Constraints(), found.Exact}
 		note := advice.Warnf(CodeSubspace, "the rows span only %d of %d dimensions, so they have no density in all %[2]d: "+
 			"the likelihood is not compared with baselines, and samples are compared with the rows within that subspace", c.Subspace.Rank, d.Dim)
-		if note = note.WarnIf(ins.model.Config.Loss.DataNoise == 0); note.Level == advice.Warn {
+		if note = note.WarnIf(m.Config.Loss.DataNoise == 0); note.Level == advice.Warn {
 			note = ins.addSubspaceRemedies(note)
 		}
 		c.Notes = append(c.Notes, note)
@@ -142,9 +143,10 @@ func (ins inspector) noteCorrelation(rows []float64) []advice.Finding {
 		maxWidthRatio = 10
 		minRowsPerDim = 5 // Fewer rows have thin directions by chance.
 	)
-	dim := ins.model.Data.Dim
+	m := ins.model
+	dim := m.Data.Dim
 	n := len(rows) / dim
-	if ins.model.Kind() != Plain || !ins.model.Config.CheckRecipe().IsPlain || ins.model.domain != nil || n < minRowsPerDim*dim || ins.model.whitener().isWhitened() {
+	if m.Kind() != Plain || !m.Config.CheckRecipe().IsPlain || m.domain != nil || n < minRowsPerDim*dim || m.whitener().isWhitened() {
 		return nil
 	}
 	var correlations mat.SymDense
@@ -163,17 +165,18 @@ func (ins inspector) noteCorrelation(rows []float64) []advice.Finding {
 
 // describeThinDirection names the columns that nearly determine each other, and says what the model makes of that.
 func (ins inspector) describeThinDirection(found domain.Found) advice.Finding {
-	names := firstOf(rng.Rows(ins.model.coordinateNames(), 1, found.Columns), ", ")
+	m := ins.model
+	names := firstOf(rng.Rows(m.coordinateNames(), 1, found.Columns), ", ")
 	if found.Broken {
 		return advice.Warnf(CodeThinDirection, "all but a few rows keep a linear relation between %s, and a network learns so thin a direction poorly", names).
 			With(": ", advice.Say("correct or remove the rows that break it, or leave out one of these columns"))
 	}
 	text := "a combination of " + names + " varies a thousand times less than these columns, but more than their rounding explains"
-	if ins.model.domain.Constraints() >= found.Thin.Constraints() {
+	if m.domain.Constraints() >= found.Thin.Constraints() {
 		return advice.Warnf(CodeThinDirection, "%s, and the model's subspace removes that variation", text).With(": use ", advice.Set("model.subspace", false).Say("{} to keep it"))
 	}
 	remedies := []advice.Remedy{advice.Say("replace one of the columns by that combination, such as their difference")}
-	if found.Exact == nil && ins.model.Kind() == Plain && ins.model.Config.Model.Takes("subspace") {
+	if found.Exact == nil && m.Kind() == Plain && m.Config.Model.Takes("subspace") {
 		remedies = append(remedies, advice.Set("model.subspace", true).Say("set {} if the variation is only noise"))
 	}
 	return advice.Warnf(CodeThinDirection, "%s; a network learns so thin a direction poorly", text).With(": ", remedies...)

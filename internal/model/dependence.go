@@ -57,14 +57,15 @@ func SortedClassesNotes(data *datasets.Dataset) []runlog.Note {
 func (ins inspector) dependenceNotes() []advice.Finding {
 	const minTimesInBlock = 2
 	const minTime = 4 // Below it neighbours have a correlation of less than 0.6, and a density gains nothing by memorising them.
-	b := ins.model.Data.Blocks
+	m := ins.model
+	b := m.Data.Blocks
 	if !b.IsSeries() {
 		return nil
 	}
 	time := float64(b.CountDistinct()) / b.ESS
-	isTooShort := float64(b.Length) < minTimesInBlock*time && time >= minTime && ins.model.Config.Data.TestPath == "" && ins.model.Test.N() > 0
+	isTooShort := float64(b.Length) < minTimesInBlock*time && time >= minTime && m.Config.Data.TestPath == "" && m.Test.N() > 0
 	note := advice.Warnf(CodeDependentRows, "rows depend on their neighbours, with an autocorrelation time of %.0f rows: the effective number of the %d training rows is %.0f; "+
-		"splits hold out blocks of %d rows (data.block_rows), and errors are over blocks", time, ins.model.Data.N(), b.ESS, b.Length)
+		"splits hold out blocks of %d rows (data.block_rows), and errors are over blocks", time, m.Data.N(), b.ESS, b.Length)
 	if note = note.WarnIf(isTooShort); note.Level == advice.Warn {
 		note.Problem += "; these are not independent, so the test figures are withheld: use a longer series, or another one as data.test_path"
 	}

@@ -45,9 +45,10 @@ func (ds DiscreteStates) StartsAtDataUnlessMixed() bool {
 // SampleFrom draws discrete states by chains without swaps, each of o.Burn scans. Chain i starts at row i mod n of starts, the values of
 // the sites [n·sites]; with nil, the chains start at training rows, each as often as its weight says. The samples have no Round.
 func (ds DiscreteStates) SampleFrom(ctx context.Context, b *backend.Backend, w Snapshot, starts []uint8, o DrawOptions) (*Samples, Started, error) {
-	space, started := ds.model.Data.Space, Started{AtData: starts == nil}
+	m := ds.model
+	space, started := m.Data.Space, Started{AtData: starts == nil}
 	if o.Seed == 0 {
-		o.Seed = rng.Uint64(ds.model.Config.Seed, rng.Sample, 0, 0, 0)
+		o.Seed = rng.Uint64(m.Config.Seed, rng.Sample, 0, 0, 0)
 	}
 	chains := min(o.Samples, maxIndependentChains)
 	if started.AtData {
@@ -56,11 +57,11 @@ func (ds DiscreteStates) SampleFrom(ctx context.Context, b *backend.Backend, w S
 		}
 	}
 	startOf := func(chain int) []uint8 { return starts[chain*space.Sites%len(starts):][:space.Sites] }
-	first := make([]float32, chains*ds.model.Data.Dim)
+	first := make([]float32, chains*m.Data.Dim)
 	for c := range chains {
-		space.Expand(startOf(c), first[c*ds.model.Data.Dim:][:ds.model.Data.Dim])
+		space.Expand(startOf(c), first[c*m.Data.Dim:][:m.Data.Dim])
 	}
-	t, err := engine.NewTrainer(b, withoutLadder(ds.model.Sampler().chainsConfig(w, o.Seed, chains)))
+	t, err := engine.NewTrainer(b, withoutLadder(m.Sampler().chainsConfig(w, o.Seed, chains)))
 	if err != nil {
 		return nil, started, err
 	}
@@ -68,7 +69,7 @@ func (ds DiscreteStates) SampleFrom(ctx context.Context, b *backend.Backend, w S
 	if err := t.StartFrom(w.Theta, first); err != nil {
 		return nil, started, err
 	}
-	s, err := ds.model.Sampler().sampleChains(ctx, t, o, chainOptions{afterScan: scanCounter(o, chains), mayReturn: true})
+	s, err := m.Sampler().sampleChains(ctx, t, o, chainOptions{afterScan: scanCounter(o, chains), mayReturn: true})
 	if err != nil {
 		return nil, started, err
 	}

@@ -63,7 +63,8 @@ func (ds DiscreteStates) family(theta []float32, seed uint64) (subfamily.Family,
 
 // MeasureSubfamilies runs the ladders of subfamilies for the lengths of the section evaluate. scans, unless 0, replaces evaluate.measure.
 func (ds DiscreteStates) MeasureSubfamilies(ctx context.Context, s *subfamily.Subfamilies, w Snapshot, scans int) (*subfamily.Measurement, error) {
-	l := subfamily.Lengths{Adapt: ds.model.lengths.Adapting(ds.model.Config.Evaluate.Scans, subfamilyAdapting), Scans: cmp.Or(scans, ds.model.Config.Evaluate.Measure), Draws: subfamilyDraws}
+	m := ds.model
+	l := subfamily.Lengths{Adapt: m.lengths.Adapting(m.Config.Evaluate.Scans, subfamilyAdapting), Scans: cmp.Or(scans, m.Config.Evaluate.Measure), Draws: subfamilyDraws}
 	if l.Scans == 0 {
 		l.Adapt, l.Scans = subfamilyAdapting, subfamilyScans
 	}
@@ -72,7 +73,7 @@ func (ds DiscreteStates) MeasureSubfamilies(ctx context.Context, s *subfamily.Su
 	if err != nil {
 		return nil, err
 	}
-	found.Tempering.Name, found.Tempering.Step = ds.model.Config.Name, w.Step
+	found.Tempering.Name, found.Tempering.Step = m.Config.Name, w.Step
 	return found, nil
 }
 

@@ -169,12 +169,13 @@ func (m *Model) checkRowsWithin(intervals []interval.Interval, names []string) (
 
 // addSubspaceRemedies completes the finding of rows in a subspace that the model does not use.
 func (ins inspector) addSubspaceRemedies(f advice.Finding) advice.Finding {
+	m := ins.model
 	fewerColumns := advice.Say("leave out constant columns and those that follow from others")
 	noise := advice.Set("loss.data_noise", nil).Say("set {}")
-	if asked := ins.model.Config.Model.Subspace; asked != nil && *asked {
+	if asked := m.Config.Model.Subspace; asked != nil && *asked {
 		return f.With("; model.subspace cannot use it, since it involves coordinates with bounds, or outliers lie outside of it: ", fewerColumns, noise)
 	}
-	if ins.model.Kind() != Plain || !ins.model.Config.Model.Takes("subspace") || ins.model.Config.Model.Base == "mixture" {
+	if m.Kind() != Plain || !m.Config.Model.Takes("subspace") || m.Config.Model.Base == "mixture" {
 		return f.With("; ", fewerColumns, noise)
 	}
 	return f.With("; ", advice.Set("model.subspace", true).Say("set {} to model them within it"), fewerColumns, noise)
@@ -188,22 +189,23 @@ func (ins inspector) noteMissingPeriods() []advice.Finding {
 		maxWork, inspectedRows = 1 << 24, 2000 // maxWork limits weights times coordinates.
 		maxDim, maxOfFormula   = 256, 64       // Beyond maxDim, only an energy with at most maxOfFormula weights is probed.
 	)
-	network, isEnergy := flat.Unwrap(ins.model.Network).(models.Energy)
-	d := ins.model.Data
-	if !isEnergy || !ins.model.Own && !ins.model.Config.Model.FromFile() || len(ins.model.Config.Sampler.Box) > 0 || ins.model.domain.Angles() == d.Dim {
+	m := ins.model
+	network, isEnergy := flat.Unwrap(m.Network).(models.Energy)
+	d := m.Data
+	if !isEnergy || !m.Own && !m.Config.Model.FromFile() || len(m.Config.Sampler.Box) > 0 || m.domain.Angles() == d.Dim {
 		return nil
 	}
 	if weights := models.NumParams(network); d.Dim*weights > maxWork || d.Dim > maxDim && weights > maxOfFormula {
 		return nil
 	}
-	periods, err := flat.Periods(network, subset.Shown(d, min(inspectedRows, 1+subset.MaxBlock/d.Dim), ins.model.Config.Seed))
+	periods, err := flat.Periods(network, subset.Shown(d, min(inspectedRows, 1+subset.MaxBlock/d.Dim), m.Config.Seed))
 	if err != nil { // The training reports what the network cannot do.
 		return nil
 	}
 	var positions []int
-	period, scale := 0.0, ins.model.Constants().Data.Scale
+	period, scale := 0.0, m.Constants().Data.Scale
 	for j, p := range periods {
-		if p > 0 && !ins.model.domain.Interval(j).Closed() {
+		if p > 0 && !m.domain.Interval(j).Closed() {
 			positions, period = append(positions, j), cmp.Or(period, p/math.Abs(scale[j]))
 		}
 	}

@@ -15,16 +15,17 @@ const wrongOffset = 1e5
 
 // noteRounding returns a finding if float32 rounds the states of a model that takes its rows as they are. Below wrongOffset it is a note.
 func (ins inspector) noteRounding() []advice.Finding {
-	if ins.model.table.transform != nil || ins.model.Data.Space.Discrete() {
+	m := ins.model
+	if m.table.transform != nil || m.Data.Space.Discrete() {
 		return nil
 	}
-	rows := ins.model.readProbedRows()
-	offset := whiten.FindOffset(rows, ins.model.Data.Dim)
+	rows := m.readProbedRows()
+	offset := whiten.FindOffset(rows, m.Data.Dim)
 	if !offset.Exceeds(whiten.MaxStateOffset) {
 		return nil
 	}
 	isWrong := offset.Exceeds(wrongOffset)
-	if ins.model.HasImages() && !HasParticles(ins.model) { // A pixel that hardly varies is no loss.
+	if m.HasImages() && !HasParticles(m) { // A pixel that hardly varies is no loss.
 		isWrong = whiten.FindOffset(rows, 1).Exceeds(wrongOffset)
 	}
 	size := float32(math.Abs(offset.Centre))
@@ -36,10 +37,11 @@ func (ins inspector) noteRounding() []advice.Finding {
 
 // describeStandardising says why a plain energy gets standardised rows, if float32 is a reason; otherwise "".
 func (ins inspector) describeStandardising() string {
-	if asked := ins.model.Config.Data.Standardise; ins.model.Kind() != Plain || asked == nil || !*asked {
+	m := ins.model
+	if asked := m.Config.Data.Standardise; m.Kind() != Plain || asked == nil || !*asked {
 		return ""
 	}
-	offset := whiten.FindOffset(ins.model.pointsOfRows(ins.model.readProbedRows()), ins.model.Data.Dim)
+	offset := whiten.FindOffset(m.pointsOfRows(m.readProbedRows()), m.Data.Dim)
 	if !offset.Exceeds(whiten.MaxLayerOffset / 2) { // The defaults have looked at other rows.
 		return ""
 	}

@@ -90,22 +90,23 @@ type DrawOptions struct {
 
 // Sample draws from the model with the weights w, by the experiment's sampler. After an error it may also return the samples so far.
 func (sm Sampler) Sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	ctx = WithShardRows(ctx, sm.model, b)
-	recipe := sm.model.recipe()
+	m := sm.model
+	ctx = WithShardRows(ctx, m, b)
+	recipe := m.recipe()
 	switch reads := recipe.features(); {
 	case o.Label != nil && !reads.label || o.Guidance != nil && !reads.guidance:
 		return nil, errors.New("label, guidance: the experiment has no conditional flow, want none of the two")
-	case o.Label != nil && (*o.Label < 0 || *o.Label >= sm.model.Classes):
-		return nil, fmt.Errorf("label: %d, want 0 to %d", *o.Label, sm.model.Classes-1)
+	case o.Label != nil && (*o.Label < 0 || *o.Label >= m.Classes):
+		return nil, fmt.Errorf("label: %d, want 0 to %d", *o.Label, m.Classes-1)
 	case (o.Raw || o.Quick) && !reads.denoising:
 		return nil, errors.New("raw, quick: for a model with tempering.path: noise, want none of the two")
 	case o.PNG != "" && !reads.denoising:
 		return nil, errors.New("png: for a model with tempering.path: noise, want none")
 	}
 	if o.Seed == 0 {
-		o.Seed = rng.Uint64(sm.model.Config.Seed, rng.Sample, 0, 0, 0) // independent of all draws of the training
+		o.Seed = rng.Uint64(m.Config.Seed, rng.Sample, 0, 0, 0) // independent of all draws of the training
 	}
-	if o.fromPoints || SearchesModes(sm.model) {
+	if o.fromPoints || SearchesModes(m) {
 		return sm.sampleFromPoints(ctx, b, w, o)
 	}
 	if sm.ContinuesBuffer() && !o.repulsive {

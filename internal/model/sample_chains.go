@@ -16,7 +16,8 @@ import (
 // chainsConfig returns the configuration of a trainer that only explores: with fixed weights, and a number of new chains. Schedules of the
 // sampler have their value at the step of the weights.
 func (sm Sampler) chainsConfig(w Snapshot, seed uint64, chains int) engine.TrainerConfig {
-	cfg := sm.model.chains
+	m := sm.model
+	cfg := m.chains
 	spec := &cfg.Spec
 	spec.Chains, cfg.Tempering.Chains = chains, chains
 	spec.Pool, spec.Mix, spec.FromData, spec.Batch = chains, false, false, 0
@@ -27,7 +28,7 @@ func (sm Sampler) chainsConfig(w Snapshot, seed uint64, chains int) engine.Train
 	cfg.Tempering.Scans, cfg.Buffer.Warmup, cfg.Buffer.Reinit = 1, 0, 0
 	if cfg.Buffer.Init == "" || cfg.Buffer.Init == "data" {
 		cfg.Buffer.Init = "normal" // starting at the data would hide modes that the chains cannot reach
-		if sm.model.Base != nil || sm.model.Reference != nil || sm.model.discrete.sites != nil {
+		if m.Base != nil || m.Reference != nil || m.discrete.sites != nil {
 			cfg.Buffer.Init = "reference"
 		}
 	}
@@ -158,11 +159,12 @@ type chainOptions struct {
 
 // initialAdaptation returns the adaptation that new chains begin with. Step sizes and scales of the training do not fit another sampler.
 func (sm Sampler) initialAdaptation(w Snapshot) engine.Adapted {
-	if sm.model.trainedWith != nil {
-		if was := sm.model.trainedWith.Tempering; was.Rungs != sm.model.Config.Tempering.Rungs || was.Reference != sm.model.Config.Tempering.Reference {
+	m := sm.model
+	if m.trainedWith != nil {
+		if was := m.trainedWith.Tempering; was.Rungs != m.Config.Tempering.Rungs || was.Reference != m.Config.Tempering.Reference {
 			return engine.Adapted{}
 		}
-		now, was := sm.model.Config.Sampler, sm.model.trainedWith.Sampler
+		now, was := m.Config.Sampler, m.trainedWith.Sampler
 		if now.Steps = was.Steps; !reflect.DeepEqual(now, was) {
 			w.adapted.Factors, w.adapted.Scales = nil, nil
 		}

@@ -27,27 +27,28 @@ func HasEnding(path, ending string) bool { return strings.EqualFold(filepath.Ext
 // WriteTable writes samples as CSV, or as Parquet if the name ends in .parquet: one row each, with the columns, units and words of the data. The columns of arrays are called x1, x2, …;
 // a table of real numbers without a header gets none. If the samples have labels, these are the last column.
 func (sw SampleWriter) WriteTable(path string, s *Samples) error {
-	names, record, err := sw.model.recipe().records(s)
+	m := sw.model
+	names, record, err := m.recipe().records(s)
 	if err != nil {
 		return err
 	}
 	if s.Labels != nil && names != nil {
 		name := "label"
-		if sw.model.Config.Data.IsTable() {
-			name = cmp.Or(sw.model.Config.Data.Labels, name)
+		if m.Config.Data.IsTable() {
+			name = cmp.Or(m.Config.Data.Labels, name)
 		}
 		names = append(slices.Clone(names), name)
 	}
 	table := sw.tableOf(s)
 	records := func(yield func([]string) bool) {
 		var fields []string
-		for i := range len(s.X) / sw.model.Data.Dim {
+		for i := range len(s.X) / m.Data.Dim {
 			fields = record(fields[:0], i)
 			if table != nil {
 				table.Patch(fields, i, s.Missing)
 			}
 			if s.Labels != nil {
-				fields = append(fields, wordFor(sw.model.Data.ClassNames, int(s.Labels[i])))
+				fields = append(fields, wordFor(m.Data.ClassNames, int(s.Labels[i])))
 			}
 			if !yield(fields) {
 				return
@@ -56,9 +57,9 @@ func (sw SampleWriter) WriteTable(path string, s *Samples) error {
 	}
 	return files.StreamAtomic(path, 0o666, func(w io.Writer) error {
 		if HasEnding(path, ".parquet") {
-			text := sw.model.recipe().textColumns()
+			text := m.recipe().textColumns()
 			if s.Labels != nil {
-				text = append(text, sw.model.Data.ClassNames != nil)
+				text = append(text, m.Data.ClassNames != nil)
 			}
 			return datasets.WriteParquet(w, names, text, records)
 		}
@@ -75,18 +76,19 @@ func (sw SampleWriter) WriteTable(path string, s *Samples) error {
 
 // tableOf returns the times, rare values and missing values of samples; nil if the data have none.
 func (sw SampleWriter) tableOf(s *Samples) *ask.Table {
-	asked := &ask.Model{Data: sw.model.Data, Transform: sw.model.table.transform}
+	m := sw.model
+	asked := &ask.Model{Data: m.Data, Transform: m.table.transform}
 	if !asked.NeedsTable() {
 		return nil
 	}
-	x := slices.Clone(sw.model.InUnits(s))
-	for row := range slices.Chunk(x, sw.model.Data.Dim) {
-		for _, c := range sw.model.Data.Categories { // without a transform, no indicator may be above ½
+	x := slices.Clone(m.InUnits(s))
+	for row := range slices.Chunk(x, m.Data.Dim) {
+		for _, c := range m.Data.Categories { // without a transform, no indicator may be above ½
 			own := row[c.At:][:len(c.Values)]
 			own[floats.MaxIdx(own)] = math.Inf(1)
 		}
 	}
-	rows, _ := asked.Rows(x, sw.model.Data.Dim, nil) // real rows of the model's width have no errors
+	rows, _ := asked.Rows(x, m.Data.Dim, nil) // real rows of the model's width have no errors
 	table := asked.Table(rows, nil)
 	if s.complete {
 		table.Complete()

@@ -28,40 +28,41 @@ func ExactSampler(s samplers.Config) samplers.Config {
 // ladderConfig returns the configuration for exploring the model on a ladder. exact requests a kernel with a Metropolis test instead of the
 // experiment's, since only such a kernel samples exp(−E) exactly.
 func (sm Sampler) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.SamplerConfig, error) {
-	energy, isEnergy := sm.model.Network.(models.Energy)
+	m := sm.model
+	energy, isEnergy := m.Network.(models.Energy)
 	switch {
 	case !isEnergy:
-		return engine.SamplerConfig{}, advice.Keyf("model.kind", "%s is a vector field, want an energy to temper", sm.model.ModelName())
-	case sm.model.NoLaw:
-		return engine.SamplerConfig{}, advice.Keyf("loss.kind", "%s teaches an energy that is no log density, use another loss to temper what it teaches", sm.model.Config.Loss.Kind)
+		return engine.SamplerConfig{}, advice.Keyf("model.kind", "%s is a vector field, want an energy to temper", m.ModelName())
+	case m.NoLaw:
+		return engine.SamplerConfig{}, advice.Keyf("loss.kind", "%s teaches an energy that is no log density, use another loss to temper what it teaches", m.Config.Loss.Kind)
 	}
 	if g, ok := energy.(models.GradientOnly); ok {
 		return engine.SamplerConfig{}, advice.Keyf("model", "only the gradient of its energy is known (its value is %s), want an energy to temper", g.GradientOnly())
 	}
-	cfg := engine.SamplerConfig{Spec: sm.model.chains.Spec, Tempering: sm.model.chains.Tempering.WithDefaults(), StepsBefore: w.Step, Start: sm.initialAdaptation(w), Beside: w.trainer}
+	cfg := engine.SamplerConfig{Spec: m.chains.Spec, Tempering: m.chains.Tempering.WithDefaults(), StepsBefore: w.Step, Start: sm.initialAdaptation(w), Beside: w.trainer}
 	if cfg.Spec.Rungs < 2 {
 		cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Tempering.Path, cfg.Tempering.Ladder = DefaultRungs, nil, "linear", "adaptive"
 		cfg.Spec.Rungs = DefaultRungs
 		cfg.Start = engine.Adapted{}
-		sm.model.recipe().addLadder(&cfg)
+		m.recipe().addLadder(&cfg)
 	}
-	if ladders := sm.model.Config.Evaluate.Ladders; ladders > 0 {
+	if ladders := m.Config.Evaluate.Ladders; ladders > 0 {
 		cfg.Spec.Chains = ladders
 		cfg.Tempering.Chains = ladders
 		cfg.Tempering.Split = 1
 	}
 	cfg.Spec.Seed = seed
-	if sm.model.Config.Buffer.Init == "data" && (withoutBlend(cfg.Spec).Flat != nil || cfg.Spec.Domain != nil) { // Chains that start within hard cores never move.
+	if m.Config.Buffer.Init == "data" && (withoutBlend(cfg.Spec).Flat != nil || cfg.Spec.Domain != nil) { // Chains that start within hard cores never move.
 		if rows := sm.StartingRows(); rows != nil {
 			cfg.Init, cfg.Data = "data", backend.To64(rows)
 		}
 	}
-	switch s := sm.model.Config.Sampler; {
+	switch s := m.Config.Sampler; {
 	case exact && !s.Adjusted() && s.Discrete():
 		cfg.Spec.Sampler.Test = new(true)
 	case exact && !s.Adjusted():
 		cfg.Spec.Sampler = ExactSampler(s)
-		sm.model.proposeFromReference(&cfg.Spec)
+		m.proposeFromReference(&cfg.Spec)
 		cfg.Start.Factors = nil
 	}
 	return cfg, nil
@@ -105,12 +106,13 @@ func KeepingLadders(o DrawOptions) DrawOptions {
 
 // sampleLadder draws states of the target rung of the experiment's ladder.
 func (sm Sampler) sampleLadder(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	m := sm.model
 	cfg, err := sm.ladderConfig(w, o.Seed, false)
 	if err != nil {
 		return nil, err
 	}
 	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan, Tune: sm.tunesRungs()}
-	temper = AllowMoreRungs(sm.model, cfg, temper)
+	temper = AllowMoreRungs(m, cfg, temper)
 	if c := o.continued; c != nil && c.Ladders.Continue(ctx, cfg, w.Theta) {
 		temper.Gap, temper.Scans, temper.Beyond = c.Gap, c.Scans, c.Beyond
 		temper = sampling.Continued(temper, c.Ladders, c.Inherits)
@@ -123,14 +125,14 @@ func (sm Sampler) sampleLadder(ctx context.Context, b *backend.Backend, w Snapsh
 	} else {
 		temper = sampling.Streamed(temper, o.streamed)
 	}
-	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(sm.model, sampling.CheckedFrom(sm.Sharded(temper), sm.StartingRows)))
+	got, draws, err := sampling.DrawLadder(ctx, b, cfg, w.Theta, o.Samples, InDataUnits(m, sampling.CheckedFrom(sm.Sharded(temper), sm.StartingRows)))
 	if err != nil {
 		return nil, err
 	}
-	got.Name = sm.model.Config.Name
+	got.Name = m.Config.Name
 	out := &Samples{X: got.X, Tempering: got, Round: got.Final()}
-	out.keepChains(o, draws.X, cfg.Spec.Chains, sm.model.Data.Dim)
-	if sm.model.Config.Sampler.Adjusted() {
+	out.keepChains(o, draws.X, cfg.Spec.Chains, m.Data.Dim)
+	if m.Config.Sampler.Adjusted() {
 		out.Accept = got.Final().Accept
 	}
 	return out, nil
@@ -176,10 +178,11 @@ func (sm Sampler) LogZConfig(w Snapshot, seed uint64) (engine.SamplerConfig, err
 // Temper adapts a ladder to the learner's model and measures it, see [sampling.Temper]. Seed 0 derives one from the experiment's that differs from
 // the training.
 func (sm Sampler) Temper(ctx context.Context, b *backend.Backend, l engine.Learner, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
-	if sm.model.Kind() == Conditional {
+	m := sm.model
+	if m.Kind() == Conditional {
 		return nil, errNeedsContexts
 	}
-	if err := sm.model.checkBeta(); err != nil {
+	if err := m.checkBeta(); err != nil {
 		return nil, err
 	}
 	w, err := SnapshotOf(l)
@@ -187,16 +190,16 @@ func (sm Sampler) Temper(ctx context.Context, b *backend.Backend, l engine.Learn
 		return nil, err
 	}
 	if seed == 0 {
-		seed = rng.Uint64(sm.model.Config.Seed, rng.Sample, 0, 0, 0)
+		seed = rng.Uint64(m.Config.Seed, rng.Sample, 0, 0, 0)
 	}
 	cfg, err := sm.ladderConfig(w, seed, true)
 	if err != nil {
 		return nil, err
 	}
-	t, err := sampling.Temper(ctx, b, cfg, w.Theta, InDataUnits(sm.model, sampling.CheckedFrom(sm.Sharded(o), sm.StartingRows)))
+	t, err := sampling.Temper(ctx, b, cfg, w.Theta, InDataUnits(m, sampling.CheckedFrom(sm.Sharded(o), sm.StartingRows)))
 	if err != nil {
 		return nil, err
 	}
-	t.Name = sm.model.Config.Name
+	t.Name = m.Config.Name
 	return t, nil
 }

@@ -34,20 +34,21 @@ func (sw SampleWriter) Write(path string, s *Samples, l engine.Learner) error {
 
 // listArrays returns the arrays of an npz file of samples, as docs/runs.md lists them, and the comment of the file.
 func (sw SampleWriter) listArrays(s *Samples, l engine.Learner) (arrays []datasets.Array, note string, err error) {
-	recipe, dim, scaling := sw.model.recipe(), sw.model.Data.Dim, sw.model.Constants().Data
+	m := sw.model
+	recipe, dim, scaling := m.recipe(), m.Data.Dim, m.Constants().Data
 	encoding := recipe.encoding()
 	inUnits := func(x []float32, points []float64) any {
 		if scaling.Identity() && points == nil {
 			return x // stays float32
 		}
-		return sw.model.inUnits(x, points)
+		return m.inUnits(x, points)
 	}
 	energy, err := encoding.sampleEnergies(l, s.X, s.points)
 	if err != nil && !errors.Is(err, engine.ErrNoEnergy) {
 		return nil, "", err
 	}
 	arrays = sampling.StateArrays(inUnits(s.X, s.points), len(s.X)/dim, dim, energy, s.Chains)
-	note = fmt.Sprintf("%s, step %d: x in the units of the data", sw.model.Config.Name, l.Step())
+	note = fmt.Sprintf("%s, step %d: x in the units of the data", m.Config.Name, l.Step())
 	if energy != nil {
 		note += "; energy is E(x) of the model, whose density is exp(-E(x)) up to a constant"
 	}

@@ -18,15 +18,16 @@ func (sm Sampler) SampleRepulsive(ctx context.Context, b *backend.Backend, l eng
 
 // sampleRepulsive is the sampler of all recipes under [Sampler.SampleRepulsive].
 func (sm Sampler) sampleRepulsive(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	if !sm.model.recipe().features().repulsion {
+	m := sm.model
+	if !m.recipe().features().repulsion {
 		return nil, advice.Keyf("sampler.repulsion", "not for a model on the path noise, whose samples come from its ladder: leave it out")
 	}
 	run := sm.separateRuns(nil, w, o)
-	run.Sampler = sm.model.Config.Sampler
-	if field := sm.model.Field(); field != nil {
+	run.Sampler = m.Config.Sampler
+	if field := m.Field(); field != nil {
 		run.Network = models.NewImplicitEqM(field)
 	} else {
-		run.Network, run.StartFrom = sm.model.chains.Spec.Energy(), &sm.model.Gaussian
+		run.Network, run.StartFrom = m.chains.Spec.Energy(), &m.Gaussian
 	}
 	if !run.Sampler.Settles() {
 		run.Burn = max(0, o.Burn-1) * run.Sampler.Steps

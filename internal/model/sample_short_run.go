@@ -51,8 +51,9 @@ func (m *Model) HasShortRunLoss() bool { return m.Config.Loss.Kind == "short_run
 // ContinuesBuffer reports whether samples are drawn like the negatives of that recipe: by chains that start at states of the replay buffer.
 // Chains from noise under the last weights alone give far worse ones. An override of buffer.init asks for those.
 func (sm Sampler) ContinuesBuffer() bool {
-	newChains := sm.model.trainedWith != nil && sm.model.Config.Flagged("buffer.init")
-	return sm.model.HasShortRunLoss() && sm.model.IsShortRun() && sm.model.RestartShare() < 1 && sm.model.Kind() == Plain && !newChains
+	m := sm.model
+	newChains := m.trainedWith != nil && m.Config.Flagged("buffer.init")
+	return m.HasShortRunLoss() && m.IsShortRun() && m.RestartShare() < 1 && m.Kind() == Plain && !newChains
 }
 
 // BufferStates returns the states of a learner's replay buffer, [size·dim]: those of the first group, whose model is evaluated.
@@ -115,9 +116,10 @@ const defaultScans = 200
 // evaluate.scans, except that its default is limited to the mean age of the negatives for a short-run model, and to one scan if its
 // chains continue the replay buffer. separate reports whether every sample of such a model is the end of its own chain.
 func (sm Sampler) ChainScans(steps int) (scans int, separate bool) {
-	scans, separate = sm.model.Config.Evaluate.Scans, sm.model.IsShortRun()
-	c := cmp.Or(sm.model.trainedWith, sm.model.Config)
-	if !separate || scans != defaultScans || sm.model.lengths.ScansGiven || c.Buffer.Size == 0 {
+	m := sm.model
+	scans, separate = m.Config.Evaluate.Scans, m.IsShortRun()
+	c := cmp.Or(m.trainedWith, m.Config)
+	if !separate || scans != defaultScans || m.lengths.ScansGiven || c.Buffer.Size == 0 {
 		return scans, separate
 	}
 	if sm.ContinuesBuffer() {
@@ -125,7 +127,7 @@ func (sm Sampler) ChainScans(steps int) (scans int, separate bool) {
 	}
 	// A column has been drawn a Poisson number of times, and restarts with probability r each time.
 	drawn := float64(steps*c.Tempering.Scans) * float64(c.Tempering.Chains) / float64(c.Buffer.Size)
-	age, r := drawn, sm.model.RestartShare()
+	age, r := drawn, m.RestartShare()
 	if r > 0 {
 		age = -math.Expm1(-r*drawn) / r
 	}

@@ -37,19 +37,20 @@ func isDescent(s samplers.Config) bool { return s.Deterministic() && !s.IsFlow()
 
 // sampleFromPoints is [Sampler.Sample] for such runs.
 func (sm Sampler) sampleFromPoints(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (s *Samples, err error) {
+	m := sm.model
 	if o.Trajectory {
 		return nil, advice.Keyf("trajectory", "every sample of a descent or from a start is the end of its own run: leave it out")
 	}
-	if last, denoises := sm.model.recipe().(denoiser); denoises {
-		o.Raw = o.Raw || isDescent(sm.model.Config.Sampler) // A minimum has no noise to remove.
-		s, err = noiseRecipe{newPlainRecipe(sm.model), &sm.model.Noise}.sampleDenoised(ctx, b, w, o, startedDenoiser{last, sm})
+	if last, denoises := m.recipe().(denoiser); denoises {
+		o.Raw = o.Raw || isDescent(m.Config.Sampler) // A minimum has no noise to remove.
+		s, err = noiseRecipe{newPlainRecipe(m), &m.Noise}.sampleDenoised(ctx, b, w, o, startedDenoiser{last, sm})
 	} else {
 		s, err = sm.runFromStarts(ctx, b, w, o)
 	}
 	if err != nil {
 		return nil, err
 	}
-	sm.model.recipe().encoding().decodeSamples(s)
+	m.recipe().encoding().decodeSamples(s)
 	return s, nil
 }
 
@@ -65,20 +66,21 @@ func (d startedDenoiser) noisyStates(ctx context.Context, b *backend.Backend, w 
 
 // runFromStarts returns the states at the ends of the runs.
 func (sm Sampler) runFromStarts(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	m := sm.model
 	starts, err := sm.chooseStarts(o)
 	if err != nil {
 		return nil, err
 	}
-	if sm.model.Field() != nil || sm.model.Config.Sampler.IsFlow() {
+	if m.Field() != nil || m.Config.Sampler.IsFlow() {
 		o.starts = starts
-		if sm.model.Config.Sampler.Repels() {
+		if m.Config.Sampler.Repels() {
 			return sm.sampleRepulsive(ctx, b, w, o)
 		}
-		return sm.model.recipe().sample(ctx, b, w, o)
+		return m.recipe().sample(ctx, b, w, o)
 	}
 	support := sm.chooseSupport()
 	support.Fold(starts)
-	run := sm.separateRuns(support.Extend(sm.model.chains.Spec.Energy()), w, o)
+	run := sm.separateRuns(support.Extend(m.chains.Spec.Energy()), w, o)
 	run.Start = starts
 	if run.Sampler, run.Burn, err = sm.configureSingleRung(w, o); err != nil {
 		return nil, err
@@ -88,7 +90,7 @@ func (sm Sampler) runFromStarts(ctx context.Context, b *backend.Backend, w Snaps
 		return nil, err
 	}
 	s := &Samples{X: backend.To32(trace.X)}
-	if err := sampling.FirstNonFinite(s.X, sm.model.Data.Dim); err != nil {
+	if err := sampling.FirstNonFinite(s.X, m.Data.Dim); err != nil {
 		return nil, err
 	}
 	support.Fold(s.X)
@@ -99,14 +101,15 @@ func (sm Sampler) runFromStarts(ctx context.Context, b *backend.Backend, w Snaps
 // chooseStarts returns the first states, [o.Samples·dim]. Without points or rows they are draws of the reference.
 func (sm Sampler) chooseStarts(o DrawOptions) ([]float32, error) {
 	const startStream = 2 // under rng.Sample
-	dim := sm.model.Data.Dim
+	m := sm.model
+	dim := m.Data.Dim
 	starts := make([]float64, o.Samples*dim)
 	stream := rng.New(o.Seed, rng.Sample, startStream, 0)
 	switch {
 	case o.points != nil:
-		states, _ := sm.model.recipe().encoding().encodePoints(o.points)
+		states, _ := m.recipe().encoding().encodePoints(o.points)
 		for i := range len(states) / dim {
-			if !sm.model.domain.Contains(states[i*dim:][:dim]) {
+			if !m.domain.Contains(states[i*dim:][:dim]) {
 				return nil, advice.Keyf("starts", "row %d is outside of the model's bounds or subspace, want rows within them", i+1)
 			}
 		}
@@ -121,11 +124,11 @@ func (sm Sampler) chooseStarts(o DrawOptions) ([]float32, error) {
 		for i, row := range drawRowNumbers(d, o.Samples, o.Seed) {
 			d.ReadRow(starts[i*dim:][:dim], row)
 		}
-	case sm.model.Kind() == Table && sm.model.table.transform != nil:
-		sm.model.Table().DrawBase(stream, starts)
+	case m.Kind() == Table && m.table.transform != nil:
+		m.Table().DrawBase(stream, starts)
 	default:
 		for i := range starts {
-			starts[i] = sm.model.Gaussian.Mean[i%dim] + float64(sm.model.Gaussian.Std[i%dim]*stream.Normal())
+			starts[i] = m.Gaussian.Mean[i%dim] + float64(m.Gaussian.Std[i%dim]*stream.Normal())
 		}
 	}
 	return backend.To32(starts), nil
@@ -133,45 +136,47 @@ func (sm Sampler) chooseStarts(o DrawOptions) ([]float32, error) {
 
 // chooseSupport returns the states to which the runs must be confined; nil for all. A descent has no box, so it gets that of the training.
 func (sm Sampler) chooseSupport() *domain.Domain {
-	trained := cmp.Or(sm.model.trainedWith, sm.model.Config).Sampler
+	m := sm.model
+	trained := cmp.Or(m.trainedWith, m.Config).Sampler
 	box := slices.Concat(trained.Box, trained.Clamp)
-	if len(box) == 0 || !isDescent(sm.model.Config.Sampler) {
-		return sm.model.domain
+	if len(box) == 0 || !isDescent(m.Config.Sampler) {
+		return m.domain
 	}
-	return domain.New(slices.Repeat([]interval.Interval{{Lo: box[0], Hi: box[1]}}, sm.model.Data.Dim))
+	return domain.New(slices.Repeat([]interval.Interval{{Lo: box[0], Hi: box[1]}}, m.Data.Dim))
 }
 
 // configureSingleRung returns the sampler of the target rung without what needs a ladder, and its steps before the last scan. Unless the
 // user has set the step size, it begins as the training has left it, and adapts in those steps.
 func (sm Sampler) configureSingleRung(w Snapshot, o DrawOptions) (s samplers.Config, burn int, err error) {
-	s = sm.model.Config.Sampler
+	m := sm.model
+	s = m.Config.Sampler
 	if s.Settles() {
 		return s, 0, nil
 	}
-	if sm.model.chains.Spec.Kernel != nil {
+	if m.chains.Spec.Kernel != nil {
 		return s, 0, advice.Keyf("starts", "do not work with your own kernel: open the model without it, or leave them out")
 	}
 	burn = max(0, o.Burn-1) * s.Steps
 	s.Independent = 0
 	s.Slices = 0
-	s.Mass = sm.model.chains.Spec.Sampler.Mass
+	s.Mass = m.chains.Spec.Sampler.Mass
 	if s.Mass.Adapts() {
 		s.Mass = nil
 	}
 	target := s.TargetAccept()
 	s.AcceptTarget = nil
-	isGiven := sm.model.trainedWith != nil && sm.model.Config.Flagged("sampler.step_size")
-	if target > 0 && burn > 0 && (!isGiven || sm.model.Config.Flagged("sampler.target_accept")) {
+	isGiven := m.trainedWith != nil && m.Config.Flagged("sampler.step_size")
+	if target > 0 && burn > 0 && (!isGiven || m.Config.Flagged("sampler.target_accept")) {
 		s.AcceptTarget = &target
 	}
-	if s.NoiseScale.Kind != "" && !sm.model.Config.Flagged("sampler.noise_scale") {
+	if s.NoiseScale.Kind != "" && !m.Config.Flagged("sampler.noise_scale") {
 		if s.NoiseScale, err = freezeSchedule(s.NoiseScale, w.Step, 1); err != nil {
 			return s, 0, err
 		}
 	}
 	factor := 1.0
-	if sm.model.Kind() == Noise { // Its step sizes are in units of the variance of the noise.
-		factor = sm.model.Noise.Levels.SigmaMin * sm.model.Noise.Levels.SigmaMin
+	if m.Kind() == Noise { // Its step sizes are in units of the variance of the noise.
+		factor = m.Noise.Levels.SigmaMin * m.Noise.Levels.SigmaMin
 	} else if isGiven {
 		return s, burn, nil
 	}

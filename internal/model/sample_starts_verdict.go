@@ -31,13 +31,14 @@ func (v *Moved) warn(code string, remedy advice.Remedy, format string, args ...a
 // judgeRuns compares the ends of runs [n·dim] with their starts, to which it resets those that break a rule of a table. frozen is the number
 // of chains that have accepted no proposal.
 func (sm Sampler) judgeRuns(ctx context.Context, b *backend.Backend, run samplers.RunOptions, ends []float32, frozen int) (v Moved, err error) {
+	m := sm.model
 	smallerSteps := advice.Smaller("sampler.step_size", run.Sampler.StepSize.Start/3).Say("use a smaller {}")
 	if frozen > 0 {
 		v.warn("unmoved", smallerSteps.Explain("or more steps"), "%d of %d chains have not left their starts", frozen, run.Chains)
 	}
-	if sm.model.Kind() == Table && sm.model.table.transform != nil {
+	if m.Kind() == Table && m.table.transform != nil {
 		v.Remarks = append(v.Remarks, "they follow the energy of the transformed columns, without the boosted trees")
-		if n := sm.model.Table().resetRuleBreakers(ends, run.Start); n > 0 {
+		if n := m.Table().resetRuleBreakers(ends, run.Start); n > 0 {
 			v.warn("unmoved", advice.Say("use fewer steps"), "%d of %d runs ended at rows that break a rule, and give their starts instead", n, run.Chains)
 		}
 	}
@@ -50,7 +51,7 @@ func (sm Sampler) judgeRuns(ctx context.Context, b *backend.Backend, run sampler
 	}
 	before, after := energies[:run.Chains], energies[run.Chains:]
 	v.Remarks = append(v.Remarks, fmt.Sprintf("the mean energy changed by %.3g nats, and the median norm of its gradient from %.2g to %.2g",
-		stat.Mean(after, nil)-stat.Mean(before, nil), medianNorm(gradients[:len(ends)], sm.model.Data.Dim), medianNorm(gradients[len(ends):], sm.model.Data.Dim)))
+		stat.Mean(after, nil)-stat.Mean(before, nil), medianNorm(gradients[:len(ends)], m.Data.Dim), medianNorm(gradients[len(ends):], m.Data.Dim)))
 	const negligibleRise = 0.01 // nats
 	risen := 0
 	for i := range after {

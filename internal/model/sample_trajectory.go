@@ -38,7 +38,8 @@ const (
 // of the mass, temperatures miss it and past models lead to it. It first selects the rungs. The last round has log Z along temperatures
 // too, which is measured before; if this is interrupted, its result is returned.
 func (sm Sampler) Along(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
-	if sm.model.recipe().features().fixedPath {
+	m := sm.model
+	if m.recipe().features().fixedPath {
 		return nil, advice.Flagf("--path trajectory", "the rungs of this run are noise levels: leave the flag out")
 	}
 	if len(past) == 0 {
@@ -52,13 +53,13 @@ func (sm Sampler) Along(ctx context.Context, b *backend.Backend, l engine.Learne
 		return nil, err
 	}
 	if seed == 0 {
-		seed = rng.Uint64(sm.model.Config.Seed, rng.Evaluate, 0, 3, 0)
+		seed = rng.Uint64(m.Config.Seed, rng.Evaluate, 0, 3, 0)
 	}
 	ladder, err := sm.LogZConfig(w, seed)
 	if err != nil {
 		return nil, advice.Flagf("--path trajectory", "%w", err)
 	}
-	if s := sm.model.Config.Sampler; ladder.Spec.Sampler.Learns() || ladder.Spec.Sampler.Slices > 0 || ladder.Spec.Sampler.Independent > 0 { // scales of a rung are learnt along temperatures alone
+	if s := m.Config.Sampler; ladder.Spec.Sampler.Learns() || ladder.Spec.Sampler.Slices > 0 || ladder.Spec.Sampler.Independent > 0 { // scales of a rung are learnt along temperatures alone
 		mass := ladder.Spec.Sampler.Mass
 		ladder.Spec.Sampler = samplers.Config{Kind: "mala", Steps: s.Steps, StepSize: s.StepSize}.WithDefaults()
 		if s.Mass.FollowsData() {
@@ -82,21 +83,21 @@ func (sm Sampler) Along(ctx context.Context, b *backend.Backend, l engine.Learne
 		cfg.Models, rungSteps = append(cfg.Models, model(i)), append(rungSteps, steps[i])
 	}
 	if rows := sm.trainingStates(); rows != nil && rows.N() > 0 { // half of the ladders start at the data, and R̂ shows whether they forget it
-		beginAt(cfg.Start[len(cfg.Start)-1], backend.To32(subset.Evenly(rows, cfg.Spec.Chains)), sm.model.Data.Dim)
+		beginAt(cfg.Start[len(cfg.Start)-1], backend.To32(subset.Evenly(rows, cfg.Spec.Chains)), m.Data.Dim)
 	}
 	t, err := engine.NewTrajectory(b, cfg)
 	if err != nil {
 		return nil, err
 	}
 	defer t.Close()
-	if err := t.Adapt(ctx, sm.model.lengths.Adapting(o.AdaptScans, adaptPastScans)); err != nil {
+	if err := t.Adapt(ctx, m.lengths.Adapting(o.AdaptScans, adaptPastScans)); err != nil {
 		return nil, err
 	}
 	maxScans := o.Scans * max(o.Patience, 1)
 	if maxScans > o.Scans {
 		o.Stop.LogZ = &sampling.ForLogZ{After: o.Scans, Within: maxScans, Restarts: tempering.RestartsForLogZ(cfg.Spec.Chains)}
 	}
-	out := &sampling.Tempering{Name: sm.model.Config.Name, Step: w.Step, Backend: b.Kind(), Ended: "scans", LogZOffset: hot.LogZOffset}
+	out := &sampling.Tempering{Name: m.Config.Name, Step: w.Step, Backend: b.Kind(), Ended: "scans", LogZOffset: hot.LogZOffset}
 	draws := (o.Samples + cfg.Spec.Chains - 1) / cfg.Spec.Chains
 	kept := mixing.Series[[]float32]{Thinning: mixing.Thinning{Limit: 2 * draws, Stride: o.Gap}, Kept: [][]float32{nil}} // No draw precedes the first scan.
 	r, err := t.Measure(context.WithoutCancel(ctx), engine.RoundOptions{Scans: maxScans, Each: func(at engine.Standing) error {
@@ -114,7 +115,7 @@ func (sm Sampler) Along(ctx context.Context, b *backend.Backend, l engine.Learne
 		return nil, err
 	}
 	out.X = slices.Concat(rng.Thin(kept.Kept[1:], 1, draws)...)
-	out.X = out.X[:min(len(out.X), o.Samples*sm.model.Data.Dim)]
+	out.X = out.X[:min(len(out.X), o.Samples*m.Data.Dim)]
 	r = sampling.ShiftLogZ(r, out.LogZOffset)
 	r.RungSteps, r.Temperatures = rungSteps, tempering.NewOtherPath(hot.Final())
 	out.Rounds = append(out.Rounds, r)
@@ -124,7 +125,7 @@ func (sm Sampler) Along(ctx context.Context, b *backend.Backend, l engine.Learne
 	if len(out.X) == 0 {
 		return out, nil
 	}
-	if err := sampling.FirstNonFinite(out.X, sm.model.Data.Dim); err != nil {
+	if err := sampling.FirstNonFinite(out.X, m.Data.Dim); err != nil {
 		return nil, err
 	}
 	out.Energy, err = l.Energies(out.X)
@@ -188,7 +189,8 @@ func (m *Model) WithPastModels(past []PastModel) *Model {
 
 // SampleAlong draws samples along earlier models.
 func (sm Sampler) SampleAlong(ctx context.Context, b *backend.Backend, l engine.Learner, past []PastModel, o DrawOptions) (*Samples, error) {
-	chains := sm.model.Config.MeasuringChains()
+	m := sm.model
+	chains := m.Config.MeasuringChains()
 	to := sampling.TemperOptions{AdaptScans: o.Burn, Scans: max(o.Scans, (o.Samples+chains-1)/chains*max(1, o.Gap)), Stop: o.Stop, Samples: o.Samples, Gap: o.Gap, Each: o.Each}
 	if o.Stop == (sampling.Until{}) {
 		to.Scans, to.Patience = max(to.Scans, AlongScans), AlongPatience
@@ -198,16 +200,16 @@ func (sm Sampler) SampleAlong(ctx context.Context, b *backend.Backend, l engine.
 		return nil, err
 	}
 	s := &Samples{X: t.X, Tempering: t, Round: t.Final(), Accept: t.Final().Accept}
-	draw := chains * sm.model.Data.Dim
-	s.keepChains(o, s.X[:len(s.X)/draw*draw], chains, sm.model.Data.Dim)
+	draw := chains * m.Data.Dim
+	s.keepChains(o, s.X[:len(s.X)/draw*draw], chains, m.Data.Dim)
 	w, err := SnapshotOf(l)
 	if err == nil {
-		err = sm.model.recipe().restrict(ctx, b, w, s, cmp.Or(o.Seed, sm.model.Config.Seed))
+		err = m.recipe().restrict(ctx, b, w, s, cmp.Or(o.Seed, m.Config.Seed))
 	}
 	if err != nil {
 		return nil, err
 	}
-	sm.model.recipe().encoding().decodeSamples(s)
+	m.recipe().encoding().decodeSamples(s)
 	return s, nil
 }
 

@@ -22,9 +22,10 @@ func (ins inspector) noteSphere() []advice.Finding {
 		// maxRadius limits their mean in the same unit. Far from the origin, any flat set of rows has nearly one length.
 		maxRadius = 30
 	)
-	d := ins.model.Data
+	m := ins.model
+	d := m.Data
 	n := min(d.N(), quantileRows, subset.MaxBlock/max(1, d.Dim))
-	isDensity := ins.model.Kind() == Plain && !ins.model.NoLaw || ins.model.Kind() == Table || ins.model.Kind() == Conditional
+	isDensity := m.Kind() == Plain && !m.NoLaw || m.Kind() == Table || m.Kind() == Conditional
 	if !isDensity || !ins.hasUsersRows() || n < minInspectedRows || d.Dim < 2 || len(d.Categories) > 0 {
 		return nil
 	}
@@ -41,11 +42,11 @@ func (ins inspector) noteSphere() []advice.Finding {
 	}
 	note := advice.Warnf(CodeSphere, "all rows have the length %.3g, so they lie on a sphere and have no density in %d dimensions: "+
 		"the likelihood mostly measures how thin the model is around it, and samples have other lengths", radius, d.Dim)
-	if ins.model.Config.Loss.DataNoise != 0 {
+	if m.Config.Loss.DataNoise != 0 {
 		return []advice.Finding{note.WarnIf(false)}
 	}
 	remedies := []advice.Remedy{advice.Say("train on the rows before they were normalised")}
-	if ins.model.Kind() == Plain && ins.model.Config.Loss.Chains() {
+	if m.Kind() == Plain && m.Config.Loss.Chains() {
 		remedies = append(remedies, advice.Set("loss.data_noise", nil).Say("set {}"))
 	}
 	return []advice.Finding{note.With("; ", remedies...)}

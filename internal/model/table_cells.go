@@ -28,25 +28,26 @@ func (tb Tabular) hasCells() bool {
 
 // spreadOverCells replaces the energies [n] at the centres of the points x [n·dim] by those of their cells. ofStates evaluates the chains' energy.
 func (tb Tabular) spreadOverCells(energy, x []float64, ofStates func(states []float64) ([]float64, error)) error {
+	m := tb.model
 	if !tb.hasCells() {
 		return nil
 	}
 	const block = 4096 // rows
-	dim, mixture := tb.model.Data.Dim, normals.NewMixture(tb.model.Mixture)
+	dim, mixture := m.Data.Dim, normals.NewMixture(m.Mixture)
 	for from := 0; from < len(energy); from += block {
 		own := energy[from:min(from+block, len(energy))]
 		cells, centres := make([]normals.Cell, len(own)), make([]float64, len(own)*dim)
 		parallel.For(len(own), func(i int) {
 			row, centre := x[(from+i)*dim:][:dim], centres[i*dim:][:dim]
 			atCentre := tb.transform.Forward(centre, row, nil)
-			atCentre += tb.model.Mixture.LogProb(centre)
+			atCentre += m.Mixture.LogProb(centre)
 			lo, hi, logScale := tb.transform.Box(row, nil)
 			cells[i] = mixture.Cell(normals.Box{Lo: lo, Hi: hi})
 			if change := atCentre - cells[i].LogMass - logScale; !math.IsNaN(change) && !math.IsInf(change, 0) {
 				own[i] += change
 			}
 		})
-		if dim <= maxCellNetworkDim && tb.model.Mixture.Discrete == nil {
+		if dim <= maxCellNetworkDim && m.Mixture.Discrete == nil {
 			if err := tb.averageNetwork(own, centres, cells, ofStates); err != nil {
 				return err
 			}

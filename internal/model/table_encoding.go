@@ -142,9 +142,10 @@ func DecodePoints(t *columns.Transform, states []float32) []float64 {
 
 // rowsOfPoints converts points [n·dim] to rows like those of Data, with their noise, so that the two can be compared.
 func (tb Tabular) rowsOfPoints(points []float64) []float64 {
-	out, noisy := slices.Clone(points), tb.model.DequantisedColumns()
-	indicators, noise := IndicatorColumns(tb.model.Data), rng.New(tb.model.Config.Seed, rng.Dequantise, 0, sampleRowNoise)
-	for row := range slices.Chunk(out, tb.model.Data.Dim) {
+	m := tb.model
+	out, noisy := slices.Clone(points), m.DequantisedColumns()
+	indicators, noise := IndicatorColumns(m.Data), rng.New(m.Config.Seed, rng.Dequantise, 0, sampleRowNoise)
+	for row := range slices.Chunk(out, m.Data.Dim) {
 		for j := range row {
 			if noisy[j] {
 				row[j] += noise.Float64()
@@ -154,5 +155,5 @@ func (tb Tabular) rowsOfPoints(points []float64) []float64 {
 			row[j] += noise.Float64() - 0.5
 		}
 	}
-	return tb.model.Constants().Data.Scaled(out)
+	return m.Constants().Data.Scaled(out)
 }

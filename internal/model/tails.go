@@ -37,27 +37,29 @@ func (m *Model) tails() tailsFitter { return tailsFitter{m, m.knownTails} }
 
 // apply reports whether the model is a density with a wall or a mixture as its base.
 func (tf tailsFitter) apply() bool {
-	return tf.model.Kind() == Plain && (withoutBlend(tf.model.chains.Spec).Flat != nil || tf.model.Mixture != nil && tf.model.ellipsoid != nil) && !tf.model.NoLaw && tf.model.WhyNoDensity() == ""
+	m := tf.model
+	return m.Kind() == Plain && (withoutBlend(m.chains.Spec).Flat != nil || m.Mixture != nil && m.ellipsoid != nil) && !m.NoLaw && m.WhyNoDensity() == ""
 }
 
 // describe returns a model that has tails as package tails needs it: the network alone, or with a β its blend.
 func (tf tailsFitter) describe(beta *float64) tails.Model {
-	spec := withoutBlend(tf.model.chains.Spec)
+	m := tf.model
+	spec := withoutBlend(m.chains.Spec)
 	enclose := func(network models.Energy) models.Energy {
 		whole := spec
 		if whole.Network = network; beta != nil {
-			whole = BlendSpec(tf.model, whole, *beta)
+			whole = BlendSpec(m, whole, *beta)
 		}
 		return whole.Energy()
 	}
 	isStructured := func() (bool, error) {
-		if beta != nil || tf.model.students.base != nil {
+		if beta != nil || m.students.base != nil {
 			return false, nil
 		}
-		return flat.IsStructured(tf.model.Network.(models.Energy), tf.model.measureSpread())
+		return flat.IsStructured(m.Network.(models.Energy), m.measureSpread())
 	}
-	return tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Flat, Ellipsoid: EllipsoidOf(tf.model), IsStructured: isStructured,
-		Domain: tf.model.domain, Coordinates: tf.model.coordinates, Mixture: tf.model.fittedMixture(), Spread: tf.model.Gaussian, Rows: tf.model.TrainingRows()}
+	return tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Flat, Ellipsoid: EllipsoidOf(m), IsStructured: isStructured,
+		Domain: m.domain, Coordinates: m.coordinates, Mixture: m.fittedMixture(), Spread: m.Gaussian, Rows: m.TrainingRows()}
 }
 
 // fit returns the tails for some weights of the network alone, or with a β for their blend. They are nil if none apply, and for a network

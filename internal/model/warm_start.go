@@ -192,8 +192,9 @@ func SameWarmStart(a, b *experiment.Config) bool {
 
 // canAdopt reports whether the constants of the earlier model can replace those that were fitted to the rows.
 func (ws warmStart) canAdopt() bool {
+	m := ws.model
 	stored := *ws.earlier.constants
-	fitted := ws.model.Constants()
+	fitted := m.Constants()
 	sameKinds := (stored.Base == nil) == (fitted.Base == nil) &&
 		haveSameWalls(stored, fitted) &&
 		(stored.student == nil) == (fitted.student == nil) &&
@@ -206,13 +207,13 @@ func (ws warmStart) canAdopt() bool {
 		len(stored.Fitted) == len(fitted.Fitted) &&
 		stored.sameContextKinds(fitted)
 	// Under model.transform: auto a conditional model may have a transform or none.
-	sameColumns := sameLayout(stored.transform, fitted.transform) || ws.model.Kind() == Conditional && ws.model.Config.Model.Transform == "auto"
-	if !sameKinds || len(stored.Data.Scale) != ws.model.Data.Dim || !sameColumns || !keepsGivenBounds(stored.transform, fitted.transform) {
+	sameColumns := sameLayout(stored.transform, fitted.transform) || m.Kind() == Conditional && m.Config.Model.Transform == "auto"
+	if !sameKinds || len(stored.Data.Scale) != m.Data.Dim || !sameColumns || !keepsGivenBounds(stored.transform, fitted.transform) {
 		return false
 	}
 	// A scaling that is not fitted is the user's statement about the units of these rows. A transform takes the rows in their own units.
-	standardise := ws.model.Config.Data.Standardise
-	fitsScaling := standardise != nil && *standardise && ws.model.Config.Data.Path != "" && !ws.model.ownRows
+	standardise := m.Config.Data.Standardise
+	fitsScaling := standardise != nil && *standardise && m.Config.Data.Path != "" && !m.ownRows
 	return fitsScaling || fitted.transform != nil || sameScaling(stored.Data, fitted.Data)
 }
 

@@ -37,34 +37,36 @@ func (ws warmStart) carrying() carrying {
 // coordinateAxes returns the parameters of a built-in network that have an entry for each number of a row, with those axes; nil for
 // networks whose other parameters depend on the columns too.
 func (ws warmStart) coordinateAxes() map[string][]int {
-	section := ws.model.Config.Model
+	m := ws.model
+	section := m.Config.Model
 	has := func(option *int) bool { return option != nil && *option != 0 }
 	switch {
-	case ws.model.Mixture != nil && ws.model.Kind() != Plain || ws.model.Data.Context != nil:
+	case m.Mixture != nil && m.Kind() != Plain || m.Data.Context != nil:
 		return nil
 	case section.Kind == "pairwise":
 		return map[string][]int{"fields": {0}, "couplings": {0, 1}}
 	case section.Kind == "rbm":
 		return map[string][]int{"weights": {0}, "visible_bias": {0}}
 	case section.Kind == "mlp" && !has(section.Waves) && !has(section.Squares):
-		return map[string][]int{ws.model.Network.Params()[0].Name: {1}}
+		return map[string][]int{m.Network.Params()[0].Name: {1}}
 	}
 	return nil
 }
 
 // carried returns the earlier weights for the model's columns and classes; nil if the network begins with its own.
 func (ws warmStart) carried() (*weightsFile, error) {
+	m := ws.model
 	w, id := ws.earlier, ws.id
 	how := ws.carrying()
 	if how == carryNothing {
 		return nil, nil
 	}
-	if how == carryAsTheyAre && (id.classes == "" || ws.model.isUsers()) {
+	if how == carryAsTheyAre && (id.classes == "" || m.isUsers()) {
 		return w, nil
 	}
 	out := &weightsFile{path: w.path, notes: w.notes, tensors: slices.Clone(w.tensors)}
-	initial := backend.To32(models.InitParams(ws.model.Network, ws.model.Config.Seed))
-	for _, p := range ws.model.Network.Params() {
+	initial := backend.To32(models.InitParams(m.Network, m.Config.Seed))
+	for _, p := range m.Network.Params() {
 		values := initial[:p.Size()]
 		initial = initial[p.Size():]
 		i := slices.IndexFunc(out.tensors, func(t checkpoint.Tensor) bool { return t.Name == p.Name })
@@ -75,7 +77,7 @@ func (ws warmStart) carried() (*weightsFile, error) {
 		if axes := ws.coordinateAxes()[p.Name]; how == carryByName && axes != nil {
 			err = carryCoordinates(values, p, out.tensors[i], axes, id.rows.from, w.names.Dim)
 		} else if id.classes != "" && strings.HasSuffix(p.Name, labelEmbedding) {
-			err = carryClasses(values, p, out.tensors[i], w.names.ClassNames, ws.model.Data.ClassNames)
+			err = carryClasses(values, p, out.tensors[i], w.names.ClassNames, m.Data.ClassNames)
 		} else {
 			continue
 		}
@@ -141,9 +143,10 @@ func carryClasses(values []float32, p models.Param, earlier checkpoint.Tensor, w
 
 // otherData returns warnings that name how the model's data differ from the earlier ones, and what the warm start does.
 func (ws warmStart) otherData() (warnings []string) {
-	w, id, now := ws.earlier, ws.id, datasets.AboutOf(ws.model.Data, nil)
-	if ws.model.reordered {
-		warnings = append(warnings, fmt.Sprintf("warm start: %s than in the earlier model; they are matched by name, and arrays of the new model have the earlier order: %s", otherOrder, describeColumnOrder(ws.model.Data)))
+	m := ws.model
+	w, id, now := ws.earlier, ws.id, datasets.AboutOf(m.Data, nil)
+	if m.reordered {
+		warnings = append(warnings, fmt.Sprintf("warm start: %s than in the earlier model; they are matched by name, and arrays of the new model have the earlier order: %s", otherOrder, describeColumnOrder(m.Data)))
 	}
 	switch {
 	case w.names == nil && w.constants != nil && (isNamed(now) || now.Letters != ""):
@@ -155,7 +158,7 @@ func (ws warmStart) otherData() (warnings []string) {
 		warnings = append(warnings, fmt.Sprintf("warm start: the data differ from those of the earlier model: %s; the base and the scaling are fitted to these rows, and %s",
 			id.describeColumns(), ws.describeCarrying()))
 	}
-	if id.classes != "" && ws.model.isUsers() {
+	if id.classes != "" && m.isUsers() {
 		warnings = append(warnings, fmt.Sprintf("warm start: %s than the earlier model; your network keeps its weights, which now meet the classes in this order: %s", id.classes, firstOf(now.ClassNames, ", ")))
 	} else if id.classes != "" && ws.carrying() != carryNothing {
 		warnings = append(warnings, fmt.Sprintf("warm start: %s than the earlier model; they are matched by name, and new ones get new weights", id.classes))

@@ -116,18 +116,19 @@ func CodeOfFirstWeights(note string) string {
 // rows. It returns nil for all others, and for one that has learnt to live with that: it explains the rows, or it has loss terms, by whose
 // measure it may be trained.
 func (wh whitener) repairFirstWeights() (repaired []float32, notes []string) {
-	if len(wh.model.Config.Loss.Terms) > 0 || wh.denseLayers() == nil {
+	m := wh.model
+	if len(m.Config.Loss.Terms) > 0 || wh.denseLayers() == nil {
 		return nil, nil
 	}
-	rows := wh.model.readProbedRows()
-	theta := models.InitParams(wh.model.Network, wh.model.Config.Seed)
-	if wh.denseLayers().MeasureMismatch(wh.model.Network, theta, rows) <= whiten.MaxMismatch {
+	rows := m.readProbedRows()
+	theta := models.InitParams(m.Network, m.Config.Seed)
+	if wh.denseLayers().MeasureMismatch(m.Network, theta, rows) <= whiten.MaxMismatch {
 		return nil, nil
 	}
 	q, in := wh.describeRows()
 	wide := *q
 	wide.Widths = floats.ScaleTo(slices.Clone(wide.Widths), 2, wide.Widths)
-	if wh.model.measureGain(theta, rows, &wide, in) > negligibleNats {
+	if m.measureGain(theta, rows, &wide, in) > negligibleNats {
 		return nil, nil
 	}
 	wh.preconditioner().MapWeights(theta)
