@@ -353,6 +353,9 @@ func twoSteps(t *testing.T, p *model.Model) {
 	if slices.Equal(before, after) {
 		t.Error("two steps of training moved no parameter")
 	}
+	if err := run.useBlend(t.Context()); err != nil { // as OpenRun does
+		t.Fatal(err)
+	}
 	const n = 5
 	s, err := run.Samples(t.Context(), model.DrawOptions{Samples: n, Burn: 1, Gap: 1})
 	if err != nil { // so is a sample

@@ -118,7 +118,7 @@ type Facts struct {
 	Evaluation *api.Evaluation `json:",omitempty"` // nil before it begins; it is replaced, never changed
 
 	Losses   []float64 `json:"-"` // of the last records, at most twice trendOver
-	Troubles []string  `json:"-"` // problems of the training, see evaluation.Trouble
+	Troubles []string  `json:"-"` // problems of the training, see progress.Trouble
 
 	busy map[string]float64 // see [busyMeter.shares]; it is replaced, never changed
 	slow []string           // see [coordinator.Fleet.Slow]; likewise
