@@ -96,6 +96,8 @@ func (w *k8sWorld) ServeHTTP(out http.ResponseWriter, r *http.Request) {
 		answer(http.StatusCreated, map[string]any{"name": body["name"], "scope": body["scope"], "secret": "joining", "expires": "2030-01-01T00:00:00Z"})
 	case r.Method == http.MethodDelete, r.Method == http.MethodPut:
 		out.WriteHeader(http.StatusNoContent)
+	case call == "GET /v1/data":
+		answer(http.StatusOK, api.List[api.DataFile]{})
 	case strings.HasSuffix(name, "/cuts"):
 		answer(http.StatusOK, api.List[api.Cut]{Items: []api.Cut{{Manifest: strings.Repeat("a", 64)}}})
 	case r.Method == http.MethodPost:
