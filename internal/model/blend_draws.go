@@ -10,6 +10,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
@@ -166,7 +167,7 @@ func (b *blendWeigher) evaluateNetwork(ctx context.Context, states []float64) ([
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}
-	if slices.ContainsFunc(energies, func(energy float64) bool { return math.IsNaN(energy) || math.IsInf(energy, 0) }) {
+	if !stats.AllFinite(energies) {
 		return nil, errNeedsLadder // Its chains report such an energy if they meet it.
 	}
 	return energies, nil

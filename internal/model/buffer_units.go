@@ -4,10 +4,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"math"
 	"reflect"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -126,7 +126,7 @@ func readUnits(arrays []datasets.Array, dim int) (u units, found bool, err error
 
 // forEachCoordinate returns dim finite numbers, given these or one for all.
 func forEachCoordinate(values []float64, dim int) ([]float64, error) {
-	if i := slices.IndexFunc(values, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }); i >= 0 {
+	if i := slices.IndexFunc(values, stats.IsNotFinite); i >= 0 {
 		return nil, fmt.Errorf("number %d is %g, want finite ones", i, values[i])
 	}
 	switch len(values) {

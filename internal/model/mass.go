@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -66,7 +67,7 @@ const (
 // that spread a single mode would be so narrow that it sets the step for all. So it gets the unit of the median coordinate, or 1, the scale
 // on which a new network varies, as far as maxStdInUnits allows.
 func massFor(std []float64) samplers.Mass {
-	typical := max(1, slices.Sorted(slices.Values(std))[len(std)/2])
+	typical := max(1, stats.Median(std))
 	units := make([]float64, len(std))
 	for j, sd := range std {
 		units[j] = min(sd, max(typical, sd/maxStdInUnits))

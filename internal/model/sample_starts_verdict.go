@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -83,6 +84,5 @@ func medianNorm(vectors []float64, dim int) float64 {
 	for v := range slices.Chunk(vectors, dim) {
 		norms = append(norms, floats.Norm(v, 2))
 	}
-	slices.Sort(norms)
-	return norms[len(norms)/2]
+	return stats.Median(norms)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/gomlx/gomlx/core/graph"
 	"github.com/gomlx/gomlx/core/tensors"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -193,7 +194,7 @@ func (f *Callable) compareWithExport(b *backend.Backend, export *Callable, first
 			return fmt.Errorf("the results of its file differ by %.3g", distance)
 		}
 		for j, slope := range want[i].gradients {
-			if isFinite(slope) && !isFinite(got[i].gradients[j]) {
+			if stats.IsFinite(slope) && !stats.IsFinite(got[i].gradients[j]) {
 				return errors.New("the gradients of its file are not finite")
 			}
 		}
@@ -255,7 +256,7 @@ func (f *Callable) CouplesRows(ctx context.Context) bool {
 	}
 	for found := range slices.Chunk(outcomes, 3) {
 		kept := replaceRows(found[1].results, found[2].results, probeStates, 0)
-		if distance, differ := compareNumbers(found[0].results, kept, repeatTolerance); differ && isFinite(distance) {
+		if distance, differ := compareNumbers(found[0].results, kept, repeatTolerance); differ && stats.IsFinite(distance) {
 			return true
 		}
 	}
@@ -290,7 +291,7 @@ func (f *Callable) Fingerprint(ctx context.Context) (out Fingerprint, err error)
 	outcomes, err := f.evaluateAnywhere(ctx, lists...)
 	for _, found := range outcomes {
 		for i, v := range found.results {
-			if !isFinite(v) {
+			if !stats.IsFinite(v) {
 				found.results[i] = 0
 			}
 		}
@@ -343,14 +344,12 @@ func compareNumbers(want, got []float64, tolerance float64) (distance float64, d
 	magnitude := 0.0
 	for i, v := range want {
 		switch {
-		case isFinite(v) != isFinite(got[i]):
+		case stats.IsFinite(v) != stats.IsFinite(got[i]):
 			return math.Inf(1), true
-		case isFinite(v):
+		case stats.IsFinite(v):
 			distance = max(distance, math.Abs(v-got[i]))
 			magnitude = max(magnitude, math.Abs(v))
 		}
 	}
 	return distance, distance > tolerance*magnitude
 }
-
-func isFinite(v float64) bool { return math.Abs(v) < math.Inf(1) }

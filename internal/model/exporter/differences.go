@@ -13,6 +13,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/imported"
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -144,7 +145,7 @@ func (d differences) checkPoint(point, directions, gradients [][]float64, needs 
 		if gradients[i] != nil {
 			slopes[i] = floats.Dot(gradients[i], directions[i])
 		}
-		if isFinite(slopes[i]) {
+		if stats.IsFinite(slopes[i]) {
 			largest = max(largest, math.Abs(slopes[i]))
 		}
 	}
@@ -202,7 +203,7 @@ func (d differences) contradict(slope, noise float64, centre [][]float64, along 
 			high := slices.Max(found)
 			rounding := roundingUnits * d.epsilon * floats.Norm(centre[k], 2) / largeStep
 			margin := high - low + slopeTolerance*max(high, -low) + rounding + noise
-			if !isFinite(slope) || !(slope < low-margin || slope > high+margin) {
+			if !stats.IsFinite(slope) || !(slope < low-margin || slope > high+margin) {
 				return 0, false, nil
 			}
 			central = floats.Sum(found[len(found)-2:]) / 2
