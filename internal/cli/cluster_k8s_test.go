@@ -98,6 +98,8 @@ func (w *k8sWorld) ServeHTTP(out http.ResponseWriter, r *http.Request) {
 		out.WriteHeader(http.StatusNoContent)
 	case call == "GET /v1/data":
 		answer(http.StatusOK, api.List[api.DataFile]{})
+	case call == "GET /v1/data":
+		answer(http.StatusOK, api.List[api.DataFile]{})
 	case strings.HasSuffix(name, "/cuts"):
 		answer(http.StatusOK, api.List[api.Cut]{Items: []api.Cut{{Manifest: strings.Repeat("a", 64)}}})
 	case r.Method == http.MethodPost:
