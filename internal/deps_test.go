@@ -59,7 +59,7 @@ var only = map[string][]string{
 	"github.com/goccy/go-yaml":         {"internal/cli", "internal/experiment"},
 	"github.com/parquet-go/parquet-go": {"pkg/datasets", "pkg/runlog"},
 	"gonum.org/v1/plot":                {"pkg/plots"},
-	"github.com/vbauerster/mpb":        {"pkg/runlog", "internal/support/notice"},
+	"github.com/vbauerster/mpb":        {"internal/training/display", "internal/support/notice"},
 	"github.com/nats-io":               {"internal/replica/transport"},
 	"github.com/hashicorp":             {"internal/coordinator/consensus"},
 	"github.com/coreos/go-oidc":        {"internal/coordinator/people"},

@@ -6,7 +6,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 )
 
 // detailFlags has -q and -v for long-running commands.
@@ -22,11 +22,11 @@ func (d *detailFlags) addVerbose(cmd console.Call) {
 }
 
 // show returns the options for showing progress on w.
-func (d detailFlags) show(w io.Writer) (runlog.ProgressOptions, error) {
+func (d detailFlags) show(w io.Writer) (display.ProgressOptions, error) {
 	if d.quiet && d.verbose {
-		return runlog.ProgressOptions{}, console.FlagErrorf("--quiet, --verbose", "want one of the two")
+		return display.ProgressOptions{}, console.FlagErrorf("--quiet, --verbose", "want one of the two")
 	}
-	o := runlog.ProgressOptions{Quiet: d.quiet, Brief: !d.verbose}
+	o := display.ProgressOptions{Quiet: d.quiet, Brief: !d.verbose}
 	if f, ok := terminal.Unguard(w).(*os.File); ok && !d.quiet {
 		o = o.ForTerminal(f)
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -28,12 +29,12 @@ import (
 // progress, it draws a bar on a terminal, and elsewhere prints a line now and then.
 type roundTable struct {
 	w       io.Writer
-	feed    *runlog.Feed           // events for programs; may be nil
-	show    runlog.ProgressOptions // zero for the table
+	feed    *runlog.Feed            // events for programs; may be nil
+	show    display.ProgressOptions // zero for the table
 	started bool
 	err     error // first error of writing
-	bar     runlog.Progress
-	last    runlog.Status
+	bar     display.Progress
+	last    display.Status
 	told    time.Time // of the last event about the scans
 	logged  time.Time // of the last such line
 }
@@ -43,7 +44,7 @@ type sampler func(context.Context, query.SampleRequest) (*query.Samples, error)
 
 // sampleWithProgress draws the samples of a request, and meanwhile shows its rounds on standard error and tells programs about them. The
 // error includes that of writing the rounds.
-func sampleWithProgress(cmd console.Call, show runlog.ProgressOptions, sample sampler, asked query.SampleRequest) (*query.Samples, error) {
+func sampleWithProgress(cmd console.Call, show display.ProgressOptions, sample sampler, asked query.SampleRequest) (*query.Samples, error) {
 	feed := console.ListenerOf(cmd).Feed
 	feed.Phase(runlog.PhaseSample, 0, 0)
 	rounds := &roundTable{w: cmd.ErrOrStderr(), feed: feed, show: show}
@@ -68,7 +69,7 @@ func (t *roundTable) scan(made, maxScans int) {
 	}
 	if t.bar == nil {
 		t.show.Total, t.last.Loss = maxScans, math.NaN()
-		t.bar = runlog.NewProgress(t.w, t.show)
+		t.bar = display.NewProgress(t.w, t.show)
 	}
 	t.bar.Update(made*t.show.Total/max(maxScans, 1), t.last) // most may change
 }

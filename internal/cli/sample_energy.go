@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -177,7 +178,7 @@ type sampleFiles struct {
 	json              bool
 	betas             string
 	posterior         *posteriorFlags
-	show              runlog.ProgressOptions
+	show              display.ProgressOptions
 	figure            figureFile
 }
 

@@ -18,9 +18,9 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // This file is sample with --given, with --times, and with the --label of an energy.
@@ -85,7 +85,7 @@ func (r *sampleRequest) ofConditional(cmd console.Call) (asked query.SampleReque
 }
 
 // drawConditional writes the samples of such a request, and prints what is known about them.
-func (r *sampleRequest) drawConditional(cmd console.Call, show runlog.ProgressOptions) (drawn drawnStates, err error) {
+func (r *sampleRequest) drawConditional(cmd console.Call, show display.ProgressOptions) (drawn drawnStates, err error) {
 	asked, err := r.ofConditional(cmd)
 	if err != nil {
 		return drawn, err

@@ -12,8 +12,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // This file is sample with --run, and without conditions.
@@ -83,7 +83,7 @@ func (r *sampleRequest) checkQuick(cmd console.Call) error {
 }
 
 // drawRun writes the samples of a trained model, and prints what is known about them.
-func (r *sampleRequest) drawRun(cmd console.Call, show runlog.ProgressOptions) (drawn drawnStates, err error) {
+func (r *sampleRequest) drawRun(cmd console.Call, show display.ProgressOptions) (drawn drawnStates, err error) {
 	asked, err := r.ofRun(cmd)
 	if err != nil {
 		return drawn, err
@@ -153,7 +153,7 @@ func (r *sampleRequest) writeRunSamples(got *query.Samples) (out string, err err
 }
 
 // runVerdictLines returns what the chains have found, and writes the file of --tempering-out.
-func (r *sampleRequest) runVerdictLines(cmd console.Call, got *query.Samples, show runlog.ProgressOptions) (lines []string, err error) {
+func (r *sampleRequest) runVerdictLines(cmd console.Call, got *query.Samples, show display.ProgressOptions) (lines []string, err error) {
 	t, c := got.States.Tempering, console.CallerOf(cmd)
 	verdict, _ := got.Describe(c)
 	if t == nil {

@@ -26,6 +26,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
 	"github.com/kelvin-ebm/kelvin/internal/training"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -284,7 +285,7 @@ func (f *sweepFlags) localOptions(cmd *cobra.Command, file string, parallel int)
 		opts.Command = append(opts.Command, "--set", s)
 	}
 	if file, ok := terminal.Unguard(stderr).(*os.File); ok && !f.quiet && parallel == 1 {
-		if show := (runlog.ProgressOptions{}).ForTerminal(file); show.Terminal {
+		if show := (display.ProgressOptions{}).ForTerminal(file); show.Terminal {
 			opts.Progress, opts.Show, f.bars = stderr, show, true
 		}
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 )
 
 // EstimateTime makes the first steps of a training for about a second and discards them. It returns the time per step, and the time before
@@ -49,7 +49,7 @@ func EstimateTime(ctx context.Context, cfg *experiment.Config, opts Options) (be
 			return 0, 0, err
 		}
 	}
-	work := runlog.ProgressOptions{Total: parts.Steps}
+	work := display.ProgressOptions{Total: parts.Steps}
 	work.SlowerFrom, work.Slower = parts.Config.SlowerFrom()
 	each := float64(runclock.Since(since)) / float64(max(1, l.Step()-from))
 	return before, time.Duration(each * work.StepsLeft(0) / float64(parts.Steps)), nil

@@ -14,12 +14,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-func (r *run) progress() runlog.Progress {
+func (r *run) progress() display.Progress {
 	o := r.opts.Show
 	o.Name, o.Total, o.Start, o.Replicas = r.parts.Config.Name, r.parts.Steps, r.trainer.Step(), r.opts.Replicas
 	o.SlowerFrom, o.Slower = r.parts.Config.SlowerFrom()
@@ -28,7 +29,7 @@ func (r *run) progress() runlog.Progress {
 	if w == nil {
 		w, o.Quiet = io.Discard, true
 	}
-	return r.beginPage(runlog.NewProgress(w, o))
+	return r.beginPage(display.NewProgress(w, o))
 }
 
 func (r *run) announce() {
@@ -101,7 +102,7 @@ func (r *run) note(n runlog.Note) {
 
 // onlooker sends the progress of a run to the live page as well as to the terminal.
 type onlooker struct {
-	runlog.Progress
+	display.Progress
 	live *dashboard.Live
 	told time.Time // when the page last got an update
 }
@@ -109,8 +110,8 @@ type onlooker struct {
 // glance is the minimal time between two updates of the page.
 const glance = 200 * time.Millisecond
 
-// Update implements [runlog.Progress].
-func (o *onlooker) Update(step int, s runlog.Status) {
+// Update implements [display.Progress].
+func (o *onlooker) Update(step int, s display.Status) {
 	o.Progress.Update(step, s)
 	if now := time.Now(); now.Sub(o.told) >= glance && !math.IsNaN(s.Loss) && !math.IsInf(s.Loss, 0) {
 		o.told = now
@@ -121,14 +122,14 @@ func (o *onlooker) Update(step int, s runlog.Status) {
 	}
 }
 
-// Log implements [runlog.Progress].
+// Log implements [display.Progress].
 func (o *onlooker) Log(line string) {
 	o.Progress.Log(line)
 	o.live.Event(dashboard.Event{At: time.Now(), Text: line})
 }
 
-// Replicas implements [runlog.Progress].
-func (o *onlooker) Replicas(replicas []runlog.Replica) {
+// Replicas implements [display.Progress].
+func (o *onlooker) Replicas(replicas []display.Replica) {
 	o.Progress.Replicas(replicas)
 	members := make([]dashboard.Member, len(replicas))
 	for i, r := range replicas {
@@ -171,7 +172,7 @@ func PageID(dir string) string {
 }
 
 // beginPage announces the run to the live page.
-func (r *run) beginPage(show runlog.Progress) runlog.Progress {
+func (r *run) beginPage(show display.Progress) display.Progress {
 	row := dashboard.Run{ID: PageID(r.folder.dir), Name: filepath.Base(PageID(r.folder.dir)), Phase: "running", Step: r.trainer.Step(), Steps: progress.KnownSteps(r.parts.Steps), Started: time.Now().UTC()}
 	r.about = aboutOf(r.folder.dir, r.parts.Config, r.opts.Command)
 	r.opts.Page.Begin(row, r.about)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -23,7 +24,7 @@ func trainAloud(t *testing.T, text string, data, test *datasets.Dataset, sets ..
 	dir := filepath.Join(t.TempDir(), "run")
 	var said bytes.Buffer
 	o := options(dir)
-	o.Progress, o.Show, o.Data, o.Test = &said, runlog.ProgressOptions{Quiet: true}, data, test
+	o.Progress, o.Show, o.Data, o.Test = &said, display.ProgressOptions{Quiet: true}, data, test
 	s, err := Train(t.Context(), parse(t, backend.Go, text, sets...), o)
 	if err != nil {
 		t.Fatal(err)

@@ -11,7 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -20,13 +20,13 @@ type replicaTable struct {
 	layout engine.Layout
 	scans  int // scans per training step
 
-	rows   []runlog.Replica // of all replicas so far, in the order of their arrival
+	rows   []display.Replica // of all replicas so far, in the order of their arrival
 	last   fleetSnapshot
 	recent fleetSnapshot // start of the period for the traffic in the rows
 	record fleetSnapshot // start of the period for the next metrics record
 
-	waited, worked time.Duration   // over all records
-	shown          *runlog.Traffic // with the last record
+	waited, worked time.Duration    // over all records
+	shown          *display.Traffic // with the last record
 }
 
 // fleetSnapshot is the state of a fleet at the step of the last report.
@@ -77,15 +77,15 @@ func (c *replicaTable) spent(from, to fleetSnapshot, ids ...string) (s spent) {
 }
 
 // traffic converts the cost to averages; nil if there was no step.
-func (s spent) traffic(scans int) *runlog.Traffic {
+func (s spent) traffic(scans int) *display.Traffic {
 	if s.steps <= 0 || s.worked <= 0 {
 		return nil
 	}
-	return &runlog.Traffic{BytesPerScan: float64(s.bytes) / float64(s.steps*scans), WaitShare: s.waited.Seconds() / s.worked.Seconds()}
+	return &display.Traffic{BytesPerScan: float64(s.bytes) / float64(s.steps*scans), WaitShare: s.waited.Seconds() / s.worked.Seconds()}
 }
 
 // refresh reads the fleet and returns the row of each replica.
-func (c *replicaTable) refresh(now fleetSnapshot) []runlog.Replica {
+func (c *replicaTable) refresh(now fleetSnapshot) []display.Replica {
 	// Traffic is only reported after steps. A new generation starts a new period, because its first snapshot lacks the waiting time at its
 	// beginning, and the counters of restarted replicas start at 0.
 	if c.recent.generation != now.generation && c.last.generation > 0 && now.step > c.last.step {
@@ -97,8 +97,8 @@ func (c *replicaTable) refresh(now fleetSnapshot) []runlog.Replica {
 	}
 	fresh := now.generation == c.recent.generation && now.at.Sub(c.recent.at) >= freshness
 	for _, id := range now.living {
-		if !slices.ContainsFunc(c.rows, func(r runlog.Replica) bool { return r.ID == id }) {
-			c.rows = append(c.rows, runlog.Replica{ID: id})
+		if !slices.ContainsFunc(c.rows, func(r display.Replica) bool { return r.ID == id }) {
+			c.rows = append(c.rows, display.Replica{ID: id})
 		}
 	}
 	for i := range c.rows {
@@ -126,7 +126,7 @@ func (c *replicaTable) refresh(now fleetSnapshot) []runlog.Replica {
 }
 
 // since returns the traffic of all replicas since the last call.
-func (c *replicaTable) since(now fleetSnapshot) *runlog.Traffic {
+func (c *replicaTable) since(now fleetSnapshot) *display.Traffic {
 	s := c.spent(c.record, now, slices.Collect(maps.Keys(now.moved))...)
 	t := s.traffic(c.scans)
 	if t != nil {
@@ -162,13 +162,13 @@ func (r *run) showReplicas() {
 }
 
 // round shows the numbers of a metrics record, if several replicas train.
-func (r *run) round(step int, status runlog.Status, stats tempering.Stats) {
+func (r *run) round(step int, status display.Status, stats tempering.Stats) {
 	if r.replicas == nil {
 		return
 	}
 	// The replicas may be ahead of this record, so the traffic is that until they last stopped.
 	r.replicas.shown = cmp.Or(r.replicas.since(r.replicas.last), r.replicas.shown)
-	round := runlog.Round{Status: status, Barrier: math.NaN(), Trips: stats.Trips, Traffic: r.replicas.shown}
+	round := display.Round{Status: status, Barrier: math.NaN(), Trips: stats.Trips, Traffic: r.replicas.shown}
 	if n := len(status.SwapAccept); n > 0 && n == len(stats.Pairs) {
 		round.Barrier, round.LowerBound = tempering.Barrier(stats.Rejections(), float64(stats.Attempts()))
 	}

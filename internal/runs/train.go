@@ -44,6 +44,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/training"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -67,7 +68,7 @@ type Options struct {
 	StartOrResume bool
 
 	Progress io.Writer // gets the progress bar or lines; nil shows nothing
-	Show     runlog.ProgressOptions
+	Show     display.ProgressOptions
 
 	// Network is an energy or a field that is trained instead of the model section's. It is exported to ONNX, so that other processes can
 	// train it and the run opens without its code; a warning says if that is not possible. A resumed run refuses another network.
@@ -151,7 +152,7 @@ type run struct {
 	trainer  engine.Learner
 	metrics  *runlog.Writer
 	info     runlog.RunInfo
-	show     runlog.Progress
+	show     display.Progress
 	loop     *training.Loop
 	lastCut  int             // step of the last cut; -1 before the first
 	redone   int             // steps that earlier starts had to repeat
@@ -392,7 +393,7 @@ func (r *run) newInfo() runlog.RunInfo {
 // begin makes the training loop. before and spent are the records and the seconds of earlier starts.
 func (r *run) begin(before []runlog.Record, spent float64) {
 	cfg := r.parts.Config
-	var status runlog.Status
+	var status display.Status
 	for i := range before {
 		if evaluate.HasNLL(before[i]) {
 			status.Validation = &before[i]
@@ -413,7 +414,7 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 				r.opts.afterStep(made.Step)
 			}
 			stats := training.Swaps(progress.ChainsOf(cfg, r.trainer))
-			status = runlog.Status{Loss: made.Loss, SwapAccept: training.Acceptance(stats), Total: r.loop.ExpectedSteps(), Validation: status.Validation}
+			status = display.Status{Loss: made.Loss, SwapAccept: training.Acceptance(stats), Total: r.loop.ExpectedSteps(), Validation: status.Validation}
 			if made.RateFactor > 0 {
 				status.Note = fmt.Sprintf("lr ×%.2g", made.RateFactor)
 			}

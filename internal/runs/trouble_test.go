@@ -18,6 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -29,7 +30,7 @@ func TestCollapseIsSaid(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
 	var said bytes.Buffer
 	o := options(dir)
-	o.Progress, o.Show = &said, runlog.ProgressOptions{Quiet: true}
+	o.Progress, o.Show = &said, display.ProgressOptions{Quiet: true}
 	sets := []string{"model.activation=relu", "optimizer.lr=1000", "optimizer.min_drift_ess=0", "train.steps=250", "train.log_every=10", "train.frames=0", "data.test_samples=200"}
 	_, err := Train(t.Context(), parse(t, backend.Go, small, sets...), o)
 	if !errors.As(err, new(*progress.DivergedError)) || !strings.Contains(err.Error(), "accept: collapsed") {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -102,7 +103,7 @@ func (l *Loop) ExpectedSteps() int {
 	}
 	step := l.clock.worked.step
 	affordable := (l.clock.limit - l.clock.worked.seconds) / l.clock.pace()
-	work := runlog.ProgressOptions{Total: l.Steps}
+	work := display.ProgressOptions{Total: l.Steps}
 	work.SlowerFrom, work.Slower = l.Config.SlowerFrom()
 	if affordable >= work.StepsLeft(step) {
 		return l.Steps

@@ -5,7 +5,7 @@ import (
 	"math"
 	"time"
 
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 )
 
 // timeLeft reports once, early in a training, how long it will take.
@@ -33,7 +33,7 @@ func (f *timeLeft) see(step, total int, now time.Time) string {
 		return ""
 	}
 	f.done = true
-	steps := runlog.ProgressOptions{Total: total, SlowerFrom: f.slowerFrom, Slower: f.slower}.StepsLeft(step)
+	steps := display.ProgressOptions{Total: total, SlowerFrom: f.slowerFrom, Slower: f.slower}.StepsLeft(step)
 	left, each := time.Duration(float64(took)/float64(made)*steps), took.Seconds()/float64(made)
 	if left < time.Minute {
 		return ""

@@ -1,18 +1,14 @@
-// Package runlog writes the records of a run: metrics.jsonl, TensorBoard events and run.json in its folder. It also shows the progress in
-// the terminal, together with log lines.
+// Package runlog writes the records of a run: metrics.jsonl, TensorBoard events and run.json in its folder.
 //
 //	w, err := runlog.Create(dir) // or runlog.Resume(dir, step)
 //	if err != nil {
 //		return err
 //	}
 //	defer w.Close()
-//	progress := runlog.NewProgress(os.Stderr, runlog.ProgressOptions{Name: "two-moons", Total: 9600})
 //	record := runlog.Record{Step: 1, Seconds: 0.01}
 //	record.Set("loss", 0.3)
 //	record.SetList("swap_accept", []float64{0.4, 0.5})
 //	err = w.Write(record)
-//	progress.Update(1, runlog.Status{Loss: 0.3, SwapAccept: []float64{0.4, 0.5}})
-//	progress.Done("trained in 31 s")
 package runlog
 
 import (

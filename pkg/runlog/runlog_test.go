@@ -17,28 +17,13 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"go.uber.org/goleak"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 var update = flag.Bool("update", false, "rewrite golden files")
-
-func golden(t *testing.T, name string, got []byte) {
-	t.Helper()
-	path := filepath.Join("testdata", name)
-	if *update {
-		if err := os.WriteFile(path, got, 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(string(want), string(got)); diff != "" {
-		t.Errorf("%s (-want +got):\n%s", path, diff)
-	}
-}
 
 func record(step int) Record {
 	r := Record{Step: step, Seconds: float64(step) / 100}
@@ -330,7 +315,7 @@ func TestRunInfoSurvivesWritingAndReading(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	golden(t, "run.json", data)
+	testfiles.CompareGolden(t, "testdata/run.json", data, *update)
 	got, err := ReadRunInfo(dir)
 	if err != nil {
 		t.Fatal(err)

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 )
 
 // This file fits text output to the width of the terminal. If the output is not a terminal, tables and lines are not broken.
@@ -41,7 +41,7 @@ func Wrap(prefix, s string) string {
 	if columns := TerminalWidth(os.Stdout); columns > 0 {
 		width = max(min(columns-1-utf8.RuneCountInString(prefix), width), 20)
 	}
-	return runlog.Hanging(prefix, s, width)
+	return display.Hanging(prefix, s, width)
 }
 
 // Sentence formats a long sentence after a prefix for a writer. It is only broken into lines on a terminal.
@@ -50,7 +50,7 @@ func Sentence(w io.Writer, prefix, s string) string {
 	if columns == 0 {
 		return prefix + s
 	}
-	return runlog.Hanging(prefix, s, max(columns-1-utf8.RuneCountInString(prefix), 20))
+	return display.Hanging(prefix, s, max(columns-1-utf8.RuneCountInString(prefix), 20))
 }
 
 // NewTable returns a table that is not wider than the terminal.
@@ -225,7 +225,7 @@ func FitHelp(root *cobra.Command) {
 	}
 	cobra.AddTemplateFunc("fitted", func(name string, padding int, short string) string {
 		prefix := fmt.Sprintf("  %-*s ", padding, name)
-		return strings.TrimPrefix(runlog.Hanging(prefix, short, max(width-1-len(prefix), 20)), "  ") // the template has the indentation
+		return strings.TrimPrefix(display.Hanging(prefix, short, max(width-1-len(prefix), 20)), "  ") // the template has the indentation
 	})
 	root.SetUsageTemplate(strings.NewReplacer("FlagUsages ", fmt.Sprintf("FlagUsagesWrapped %d ", width),
 		"rpad .Name .NamePadding }} {{.Short}}", "fitted .Name .NamePadding .Short}}").Replace(root.UsageTemplate()))
@@ -242,7 +242,7 @@ func reflowed(s string, width int) string {
 	var out []string
 	for paragraph := range strings.SplitSeq(s, "\n\n") {
 		if !slices.ContainsFunc(strings.Split(paragraph, "\n"), func(line string) bool { return strings.HasPrefix(line, " ") }) {
-			paragraph = runlog.Hanging("", paragraph, width-1)
+			paragraph = display.Hanging("", paragraph, width-1)
 		}
 		out = append(out, paragraph)
 	}

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/internal/training/display"
 )
 
 // YesNo formats a truth value for people.
@@ -60,7 +60,7 @@ func FormatSize(bytes float64) string {
 	if bytes == 0 {
 		return "–"
 	}
-	return runlog.FormatBytes(bytes)
+	return display.FormatBytes(bytes)
 }
 
 // ShortenDoubt returns a doubt about a likelihood, without repeating the verdict that is printed below it.

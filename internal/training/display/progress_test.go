@@ -1,10 +1,9 @@
-package runlog
+package display
 
 import (
 	"bytes"
-	"context"
+	"flag"
 	"fmt"
-	"log/slog"
 	"math"
 	"os"
 	"path/filepath"
@@ -12,7 +11,12 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
+
+var update = flag.Bool("update", false, "rewrite golden files")
 
 // clock is a time that the test sets.
 type clock struct{ t time.Time }
@@ -59,7 +63,7 @@ func TestPlainLinesBecomeSeldom(t *testing.T) {
 	p.Log("a word after the end")
 	p.Update(9601, Status{})
 	p.Done("again")
-	golden(t, "plain.txt", out.Bytes())
+	testfiles.CompareGolden(t, "testdata/plain.txt", out.Bytes(), *update)
 }
 
 func TestPlainInterruptedRunSaysItsLastStep(t *testing.T) {
@@ -251,32 +255,6 @@ func TestTerminals(t *testing.T) {
 	}
 }
 
-func TestLogHandlers(t *testing.T) {
-	at := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
-	for _, tc := range []struct {
-		name string
-		o    LogOptions
-		want string
-	}{
-		{"plain", LogOptions{}, "2026-01-02 03:04:05 WRN swap rung=3\n"},
-		{"json", LogOptions{JSON: true}, `{"time":"2026-01-02T03:04:05Z","level":"WARN","msg":"swap","rung":3}` + "\n"},
-		{"level", LogOptions{Level: slog.LevelError}, ""},
-	} {
-		var out bytes.Buffer
-		h := NewHandler(&out, tc.o)
-		if h.Enabled(context.Background(), slog.LevelWarn) {
-			r := slog.NewRecord(at, slog.LevelWarn, "swap", 0)
-			r.Add("rung", 3)
-			if err := h.Handle(context.Background(), r); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if out.String() != tc.want {
-			t.Errorf("%s: %q, want %q", tc.name, out.String(), tc.want)
-		}
-	}
-}
-
 func TestTimesLeft(t *testing.T) {
 	for d, want := range map[time.Duration]string{
 		7600 * time.Millisecond: "8s", 200 * time.Second: "3m20s", 2*time.Hour + 5*time.Minute: "2h05m", 76 * time.Hour: "3d04h", 0: "0s",
@@ -314,8 +292,8 @@ func TestThePaceFollowsAChange(t *testing.T) {
 func TestAValidationGetsALineAndAnEvent(t *testing.T) {
 	var out, events bytes.Buffer
 	c := newClock()
-	p := NewProgress(&out, ProgressOptions{Total: 100, Now: c.now, Events: NewFeed(&events)})
-	check := &Record{Step: 18}
+	p := NewProgress(&out, ProgressOptions{Total: 100, Now: c.now, Events: runlog.NewFeed(&events)})
+	check := &runlog.Record{Step: 18}
 	check.Set("test_nll_in_doubt", 2.0344)
 	check.Set("baseline_nll", 2.5)
 	for step := 1; step <= 19; step++ {

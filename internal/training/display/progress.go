@@ -1,4 +1,9 @@
-package runlog
+// Package display shows the progress of a training to people, as a bar or as plain lines, together with log lines.
+//
+//	progress := display.NewProgress(os.Stderr, display.ProgressOptions{Name: "two-moons", Total: 9600})
+//	progress.Update(1, display.Status{Loss: 0.3, SwapAccept: []float64{0.4, 0.5}})
+//	progress.Done("trained in 31 s")
+package display
 
 import (
 	"cmp"
@@ -15,6 +20,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // Status is what the progress shows about a step in addition to its number.
@@ -24,7 +30,7 @@ type Status struct {
 	Note       string    // a few additional words, such as "cut 3"; may be empty
 	Total      int       // replaces [ProgressOptions.Total] for a run whose length is an estimate; 0 does not
 	// Validation is the latest record with a held-out NLL, which is shown in place of the loss; nil for none. Each new one gets a plain line.
-	Validation *Record
+	Validation *runlog.Record
 }
 
 // Progress shows the progress of a run. All methods may be called from several goroutines. Update may be called at every step: it is fast,
@@ -57,7 +63,7 @@ type ProgressOptions struct {
 	Replicas int // number of replicas; if there are several, each has a line
 
 	// Events gets the plain line as the event progress, twice a second and whatever the options below are; it may be nil.
-	Events *Feed
+	Events *runlog.Feed
 
 	Quiet    bool             // show only log lines
 	Brief    bool             // with several replicas, show only lost ones, and no lines for rounds
@@ -150,8 +156,8 @@ func (q *quiet) Log(line string) {
 type plain struct {
 	mu       sync.Mutex // guards all below
 	w        io.Writer
-	feed     *Feed     // gets these lines, and further ones for a display that is redrawn; may be nil
-	told     time.Time // of its last event
+	feed     *runlog.Feed // gets these lines, and further ones for a display that is redrawn; may be nil
+	told     time.Time    // of its last event
 	o        ProgressOptions
 	pace     pace
 	seen     bool
@@ -400,7 +406,7 @@ func statusParts(s Status) []string {
 }
 
 // likelihoodParts describes the held-out NLL of a record, which may be nil. One whose log Z is rough is marked as approximate.
-func likelihoodParts(rec *Record) (parts []string) {
+func likelihoodParts(rec *runlog.Record) (parts []string) {
 	if rec == nil {
 		return nil
 	}
