@@ -25,7 +25,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
 	"github.com/kelvin-ebm/kelvin/internal/support/certs"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -38,7 +38,7 @@ func run(args []string) int {
 	defer stop()
 	cmd := newCommand()
 	cmd.SetArgs(args)
-	cmd.SetErr(terminal.Guard(os.Stderr))
+	cmd.SetErr(usertext.Guard(os.Stderr))
 	err := cmd.ExecuteContext(ctx)
 	if err != nil {
 		fmt.Fprintln(cmd.ErrOrStderr(), "error:", err)

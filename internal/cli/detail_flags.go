@@ -5,7 +5,7 @@ import (
 	"os"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/internal/training/display"
 )
 
@@ -27,7 +27,7 @@ func (d detailFlags) show(w io.Writer) (display.ProgressOptions, error) {
 		return display.ProgressOptions{}, console.FlagErrorf("--quiet, --verbose", "want one of the two")
 	}
 	o := display.ProgressOptions{Quiet: d.quiet, Brief: !d.verbose}
-	if f, ok := terminal.Unguard(w).(*os.File); ok && !d.quiet {
+	if f, ok := usertext.Unguard(w).(*os.File); ok && !d.quiet {
 		o = o.ForTerminal(f)
 	}
 	return o, nil

@@ -12,7 +12,7 @@ import (
 	_ "github.com/kelvin-ebm/kelvin/internal/cli/hugepages"
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -24,8 +24,8 @@ func run(args []string) int {
 	defer stop()
 	root := newRootCommand()
 	root.SetArgs(args)
-	root.SetOut(terminal.Guard(os.Stdout))
-	root.SetErr(terminal.Guard(os.Stderr))
+	root.SetOut(usertext.Guard(os.Stdout))
+	root.SetErr(usertext.Guard(os.Stderr))
 	datasets.Tell(func(line string) { _ = console.Printf(root.ErrOrStderr(), "%s\n", line) })
 	cmd, err := checkCommand(root, args)
 	if err == nil {

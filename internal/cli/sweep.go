@@ -24,7 +24,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/runs/sweep"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/internal/training/display"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
@@ -284,7 +284,7 @@ func (f *sweepFlags) localOptions(cmd *cobra.Command, file string, parallel int)
 	for _, s := range f.sets {
 		opts.Command = append(opts.Command, "--set", s)
 	}
-	if file, ok := terminal.Unguard(stderr).(*os.File); ok && !f.quiet && parallel == 1 {
+	if file, ok := usertext.Unguard(stderr).(*os.File); ok && !f.quiet && parallel == 1 {
 		if show := (display.ProgressOptions{}).ForTerminal(file); show.Terminal {
 			opts.Progress, opts.Show, f.bars = stderr, show, true
 		}

@@ -17,7 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/runs/sweep"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -161,7 +161,7 @@ func (s *clusterSweep) fetch(ctx context.Context, job sweep.Job) error {
 	if _, err := clustercmd.WaitPhase(ctx, s.client, sub.Name, api.Completed, 0); err != nil {
 		return err
 	}
-	if _, err := remote.ExportRun(ctx, s.client, sub.Name, last, job.Dir, replica.Version(), terminal.Guard(os.Stderr)); err != nil {
+	if _, err := remote.ExportRun(ctx, s.client, sub.Name, last, job.Dir, replica.Version(), usertext.Guard(os.Stderr)); err != nil {
 		return errors.Join(err, os.RemoveAll(job.Dir))
 	}
 	return nil

@@ -16,6 +16,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/averaging"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 	"github.com/kelvin-ebm/kelvin/pkg/couplings"
@@ -291,7 +292,7 @@ func TestExplain(t *testing.T) {
 	// The text about the keys of energies comes from package models, which has its own tests.
 	head, rest, _ := strings.Cut(text, "model:\n")
 	_, tail, _ := strings.Cut(rest, "\n\n")
-	golden(t, "testdata/explain.golden", []byte(head+"model:\n  …\n\n"+tail))
+	testfiles.CompareGolden(t, "testdata/explain.golden", []byte(head+"model:\n  …\n\n"+tail), *update)
 }
 
 // TestEveryKeyIsExplained walks the structs, so that a new key comes with its text.

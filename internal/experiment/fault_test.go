@@ -9,25 +9,11 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 )
 
 var update = flag.Bool("update", false, "rewrite golden files")
-
-func golden(t *testing.T, path string, got []byte) {
-	t.Helper()
-	if *update {
-		if err := os.WriteFile(path, got, 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(string(want), string(got)); diff != "" {
-		t.Errorf("%s (-want +got):\n%s", path, diff)
-	}
-}
 
 // TestEveryFaultIsReportedAtOnce reads a file that is wrong in every way that a file can be.
 func TestEveryFaultIsReportedAtOnce(t *testing.T) {
@@ -39,7 +25,7 @@ func TestEveryFaultIsReportedAtOnce(t *testing.T) {
 	if err == nil {
 		t.Fatal("no fault found")
 	}
-	golden(t, "testdata/faults/many.golden", []byte(err.Error()+"\n"))
+	testfiles.CompareGolden(t, "testdata/faults/many.golden", []byte(err.Error()+"\n"), *update)
 }
 
 const minimal = "data: {dataset: two_moons}\ntrain: {steps: 100}\n"

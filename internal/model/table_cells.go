@@ -6,9 +6,9 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
-	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 )
 
 // This file gives a row of a table the probability of its cell. The density at the centre is too high where columns nearly determine each
@@ -37,7 +37,7 @@ func (tb Tabular) spreadOverCells(energy, x []float64, ofStates func(states []fl
 	for from := 0; from < len(energy); from += block {
 		own := energy[from:min(from+block, len(energy))]
 		cells, centres := make([]normals.Cell, len(own)), make([]float64, len(own)*dim)
-		parallel.For(len(own), func(i int) {
+		compute.Parallel(len(own), func(i int) {
 			row, centre := x[(from+i)*dim:][:dim], centres[i*dim:][:dim]
 			atCentre := tb.transform.Forward(centre, row, nil)
 			atCentre += m.Mixture.LogProb(centre)

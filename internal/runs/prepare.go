@@ -14,7 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -23,7 +23,7 @@ import (
 
 // withDefaults completes the options. A folder whose run never started is not resumed.
 func (opts Options) withDefaults(ctx context.Context, name string) Options {
-	opts.Progress = terminal.Guard(opts.Progress)
+	opts.Progress = usertext.Guard(opts.Progress)
 	if opts.Backend.Interrupt == nil {
 		opts.Backend.Interrupt = ctx.Done()
 	}

@@ -8,13 +8,13 @@ import (
 	"github.com/gomlx/compute/dtypes"
 	"github.com/gomlx/compute/shapes"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/ops"
+	"github.com/kelvin-ebm/kelvin/internal/compute/nodes"
 )
 
 // goBuilder corrects GoMLX's Go backend.
-type goBuilder struct{ ops.Ops }
+type goBuilder struct{ nodes.Ops }
 
-// ScatterSum implements [ops.Ops]. The wrapped builder walks along whole axes of the table, however small the windows are, which
+// ScatterSum implements [nodes.Ops]. The wrapped builder walks along whole axes of the table, however small the windows are, which
 // makes the gradients of GatherSlices and Interpolate wrong. So smaller windows are added number by number. As on XLA, a window that
 // leaves the table has no effect.
 func (b *goBuilder) ScatterSum(table, places, updates compute.Value, vectorAxis int, windows, inserted, placed []int, sorted, unique bool) (compute.Value, error) {
@@ -85,7 +85,7 @@ func (g *steps) locateUpdates(s scatter) (positions, inside compute.Value) {
 	return positions, inside
 }
 
-// ConvGeneral implements [ops.Ops]. Missing strides and dilations are 1, as on XLA.
+// ConvGeneral implements [nodes.Ops]. Missing strides and dilations are 1, as on XLA.
 func (b *goBuilder) ConvGeneral(input, kernel compute.Value, axes compute.ConvolveAxesConfig, strides []int, paddings [][2]int,
 	inputDilations, kernelDilations []int, channelGroupCount, batchGroupCount int) (compute.Value, error) {
 	n := len(axes.InputSpatial)
@@ -100,7 +100,7 @@ func (b *goBuilder) ConvGeneral(input, kernel compute.Value, axes compute.Convol
 	return b.Ops.ConvGeneral(input, kernel, axes, strides, paddings, inputDilations, kernelDilations, channelGroupCount, batchGroupCount)
 }
 
-// Pad implements [ops.Ops]. The wrapped builder does not check the type of the fill value.
+// Pad implements [nodes.Ops]. The wrapped builder does not check the type of the fill value.
 func (b *goBuilder) Pad(x, fill compute.Value, axes ...compute.PadAxis) (compute.Value, error) {
 	g := &steps{Ops: b.Ops}
 	if want, got := g.shape(x).DType, g.shape(fill); g.err == nil && (got.Rank() != 0 || got.DType != want) {
@@ -109,7 +109,7 @@ func (b *goBuilder) Pad(x, fill compute.Value, axes ...compute.PadAxis) (compute
 	return b.Ops.Pad(x, fill, axes...)
 }
 
-// Reverse implements [ops.Ops]. Unlike XLA, the wrapped builder accepts an axis twice.
+// Reverse implements [nodes.Ops]. Unlike XLA, the wrapped builder accepts an axis twice.
 func (b *goBuilder) Reverse(x compute.Value, axes ...int) (compute.Value, error) {
 	if len(slices.Compact(slices.Sorted(slices.Values(axes)))) < len(axes) {
 		return nil, fmt.Errorf("reverse: axes %v, want different ones", axes)

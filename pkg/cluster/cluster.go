@@ -22,7 +22,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/runs/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/internal/training/layout"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -65,7 +65,7 @@ func Submit(ctx context.Context, client *api.Client, rows [][]float64, o kelvin.
 	if choice.Note.Text != "" {
 		notes = append(notes, choice.Note)
 	}
-	progress := terminal.Guard(cmp.Or(o.Progress, io.Discard))
+	progress := usertext.Guard(cmp.Or(o.Progress, io.Discard))
 	for _, note := range notes {
 		fmt.Fprintln(progress, caller.Restate(note.Text))
 	}

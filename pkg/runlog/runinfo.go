@@ -15,7 +15,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/lmittmann/tint"
 	"golang.org/x/term"
 )
@@ -231,7 +231,7 @@ func LogFlags(w io.Writer, format, level string) (o LogOptions, err error) {
 	if format != "auto" && format != "text" && format != "json" {
 		return o, advice.Flagf("--log", "%q, want text, json or auto", format)
 	}
-	file, isFile := terminal.Unguard(w).(*os.File)
+	file, isFile := usertext.Unguard(w).(*os.File)
 	isTerminal := isFile && term.IsTerminal(int(file.Fd()))
 	return LogOptions{Level: minLevel, JSON: format == "json" || format == "auto" && !isTerminal, Color: isTerminal && os.Getenv("NO_COLOR") == ""}, nil
 }
@@ -243,13 +243,13 @@ func NewHandler(w io.Writer, o LogOptions) slog.Handler {
 	if o.JSON {
 		return slog.NewJSONHandler(w, &slog.HandlerOptions{Level: o.Level})
 	}
-	return tint.NewTextHandler(terminal.Unguard(w), &tint.Options{Level: o.Level, TimeFormat: time.DateTime, NoColor: !o.Color, ReplaceAttr: makePrintable})
+	return tint.NewTextHandler(usertext.Unguard(w), &tint.Options{Level: o.Level, TimeFormat: time.DateTime, NoColor: !o.Color, ReplaceAttr: makePrintable})
 }
 
 // makePrintable spells the control characters of a message or a value, which tint would pass on.
 func makePrintable(_ []string, a slog.Attr) slog.Attr {
 	text := a.Value.String()
-	if printable := terminal.Printable(text); printable != text {
+	if printable := usertext.Printable(text); printable != text {
 		a.Value = slog.StringValue(printable)
 	}
 	return a

@@ -17,7 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -151,7 +151,7 @@ func otherSettings(was, now *experiment.Config) (string, error) {
 
 // OpenCuts returns the checkpoints of an experiment in a cluster. Missing data only cause a note, since the weights do not need them.
 func OpenCuts(c *api.Client, name string) remote.ClusterCuts {
-	stderr := terminal.Guard(os.Stderr)
+	stderr := usertext.Guard(os.Stderr)
 	return remote.ClusterCuts{Client: c, Experiment: name, PlaceData: func(ctx context.Context, cfg *experiment.Config) error {
 		if _, err := remote.PlaceData(ctx, c, cfg, stderr); err != nil {
 			return console.Printf(stderr, "note: without its data: %v\n", err)

@@ -13,7 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -39,7 +39,7 @@ func newTopCommand() *cobra.Command {
 		if times < 0 {
 			return console.FlagErrorf("--times", "%d, want 0 or more", times)
 		}
-		clear, screen := "", terminal.Unguard(cmd.OutOrStdout())
+		clear, screen := "", usertext.Unguard(cmd.OutOrStdout())
 		if f, ok := screen.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 			clear = "\x1b[H\x1b[2J"
 		}
@@ -52,7 +52,7 @@ func newTopCommand() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				if err := console.Printf(screen, "%s%s", clear, terminal.Printable(text)); err != nil || look == times {
+				if err := console.Printf(screen, "%s%s", clear, usertext.Printable(text)); err != nil || look == times {
 					return err
 				}
 				select {

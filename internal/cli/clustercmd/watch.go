@@ -17,7 +17,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -133,7 +133,7 @@ events and the last 10 records. -o wide shows everything that was measured, and 
 		if tail < -1 {
 			return console.FlagErrorf("--tail", "%d, want a number of lines, or -1 for all", tail)
 		}
-		file, isFile := terminal.Unguard(cmd.OutOrStdout()).(*os.File)
+		file, isFile := usertext.Unguard(cmd.OutOrStdout()).(*os.File)
 		isTerminal := isFile && term.IsTerminal(int(file.Fd()))
 		if isTerminal && follow && from < 0 && !cmd.Flags().Changed("tail") {
 			tail = 10

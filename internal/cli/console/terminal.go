@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/internal/training/display"
 )
 
@@ -21,7 +21,7 @@ import (
 
 // TerminalWidth returns the number of columns if w is a terminal; 0 if it is not, or if the width is not known.
 func TerminalWidth(w io.Writer) int {
-	f, ok := terminal.Unguard(w).(*os.File)
+	f, ok := usertext.Unguard(w).(*os.File)
 	if !ok {
 		return 0
 	}

@@ -3,34 +3,15 @@ package kube_test
 import (
 	"flag"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/kube"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
-
-func golden(t *testing.T, name string, got []byte) {
-	t.Helper()
-	path := filepath.Join("testdata", name)
-	if *update {
-		if err := os.WriteFile(path, got, 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	want, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(string(want), string(got)); diff != "" {
-		t.Errorf("%s (-want +got):\n%s", path, diff)
-	}
-}
 
 func some() kube.Replicas {
 	return kube.Replicas{
@@ -50,7 +31,7 @@ func TestJobWithEverything(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	golden(t, "job.yaml", text)
+	testfiles.CompareGolden(t, "testdata/job.yaml", text, *update)
 }
 
 // A pod requests the disk that its temporary folder may take, unless that would keep it out of a queue which worked before.

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/kelvin-ebm/kelvin/internal/cluster/kube"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 )
 
 // pod returns a pod of the Job digits, after edit has changed it.
@@ -146,7 +147,7 @@ func TestWhyPodsDoNotRun(t *testing.T) {
 	for _, f := range seen.Findings {
 		fmt.Fprintf(&out, "%v: %s\n    %s\n", f.Pods, f.What, f.Fix)
 	}
-	golden(t, "status.txt", out.Bytes())
+	testfiles.CompareGolden(t, "testdata/status.txt", out.Bytes(), *update)
 }
 
 func TestWhatIsWrongWithTheJob(t *testing.T) {

@@ -5,8 +5,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
-	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -20,12 +20,12 @@ const shift = 1e-5
 // The second moment takes the old axes to be uncorrelated.
 func (r *Rotations) Renew(factors, bases, first, second []float32) {
 	cosines := make([][]float32, 2*len(r.blocks))
-	parallel.For(len(cosines), func(i int) {
+	compute.Parallel(len(cosines), func(i int) {
 		if s := r.blocks[i/2].sides[i%2]; s.rotated {
 			cosines[i] = s.renewBasis(factors[s.at:][:s.length*s.length], bases[s.at:][:s.length*s.length])
 		}
 	})
-	parallel.For(len(r.blocks), func(i int) {
+	compute.Parallel(len(r.blocks), func(i int) {
 		b := r.blocks[i]
 		for axis := range b.sides {
 			ofSide := cosines[2*i+axis]

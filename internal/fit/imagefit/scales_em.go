@@ -12,11 +12,11 @@ import (
 	"gonum.org/v1/gonum/mat"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
-	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -164,7 +164,7 @@ func (s *search) assign(q *scales.Mixture, candidates [][]int) (labels []int, li
 	}
 	// For each row and set: the log of its weighted density, and the component that the row gets if that set is drawn.
 	logs, within := slices.Repeat([]float64{math.Inf(-1)}, s.fitted*sets), make([]uint8, s.fitted*sets)
-	parallel.For(sets, func(k int) {
+	compute.Parallel(sets, func(k int) {
 		alone, block := scales.New(q.Noise, q.Sets[k:k+1]), make([]float32, 0, gatheredRows*s.dim)
 		for rows := range slices.Chunk(candidates[k], gatheredRows) {
 			block = block[:0]
@@ -197,7 +197,7 @@ func (s *search) assign(q *scales.Mixture, candidates [][]int) (labels []int, li
 // estimate returns t with the mixture that its labels give, of so many sets with count components each.
 func (s *search) estimate(t trial, sets, count int) trial {
 	members, all := s.members(t.labels, sets, count), make([]scales.Set, sets)
-	parallel.For(sets, func(k int) { all[k] = s.estimateSet(t, members[k], count) })
+	compute.Parallel(sets, func(k int) { all[k] = s.estimateSet(t, members[k], count) })
 	total := 0.0
 	for _, set := range all {
 		total += floats.Sum(set.Weights)

@@ -8,10 +8,10 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/internal/fit/students"
-	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -115,7 +115,7 @@ func (t studentTrial) components() int { return Trial{Fits: t.fits}.Components()
 func (s *studentSearch) try(shrink, iterations int, start func(fold int) *em.Mixture) studentTrial {
 	t := studentTrial{fits: make([]*em.Mixture, len(s.folds)), shrink: shrink}
 	each := make([][]float64, len(s.folds))
-	parallel.For(len(s.folds), func(i int) {
+	compute.Parallel(len(s.folds), func(i int) {
 		t.fits[i] = start(i).Improved(s.folds[i].Rest, s.chooseOptions(shrink, iterations))
 		each[i] = toStudents([]*em.Mixture{t.fits[i]}, []float64{1}).LogDensities(s.folds[i].Held)
 	})

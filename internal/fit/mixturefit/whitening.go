@@ -6,9 +6,9 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/fit/students"
-	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -86,7 +86,7 @@ func (w whitening) unwhiten(p students.Parameters) students.Parameters {
 	dim, root := p.Dim, dense.InvertLower(w.matrix, p.Dim)
 	p.Means, p.Whitenings = slices.Clone(p.Means), slices.Clone(p.Whitenings)
 	size := len(p.Whitenings) / p.Components()
-	parallel.For(p.Components(), func(k int) {
+	compute.Parallel(p.Components(), func(k int) {
 		mean := p.Means[k*dim:][:dim]
 		multiply(root, mean)
 		floats.Add(mean, w.centre)

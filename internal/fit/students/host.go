@@ -6,10 +6,10 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
-	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
@@ -41,7 +41,7 @@ func newMap(matrix []float64, rank int) linearMap {
 // prepareColourers returns the inverse of each whitening Wₖ. Such a colourer turns standard draws into those with the shape of component k.
 func (q *Mixture) prepareColourers() []linearMap {
 	rank, maps := len(q.Columns), make([]linearMap, q.Components())
-	parallel.For(len(maps), func(k int) { maps[k] = newMap(dense.InvertLower(q.unpackWhitening(k), rank), rank) })
+	compute.Parallel(len(maps), func(k int) { maps[k] = newMap(dense.InvertLower(q.unpackWhitening(k), rank), rank) })
 	return maps
 }
 
@@ -90,7 +90,7 @@ func (q *Mixture) LogDensities(states []float64) []float64 {
 // measure calls found for each of the states [n·Dim], side by side, with log q and the squared distances from the components, [K].
 func (q *Mixture) measure(states []float64, found func(i int, logDensity float64, squares []float32)) {
 	rank, components, n := len(q.Columns), q.Components(), len(states)/q.Dim
-	parallel.For((n+blockRows-1)/blockRows, func(block int) {
+	compute.Parallel((n+blockRows-1)/blockRows, func(block int) {
 		first := block * blockRows
 		count := min(blockRows, n-first)
 		rows := make([]float64, 0, count*rank)

@@ -4,11 +4,11 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
-	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -48,7 +48,7 @@ func (t *table) redraw(by *columns.Transform, m *em.Mixture) {
 	const draws = 16 // among which one is chosen, if steps or categories make the known cells intervals
 	t.redraws++
 	mixture := normals.NewMixture(mixturefit.NormalMixture(m))
-	parallel.For(len(t.Order), func(k int) {
+	compute.Parallel(len(t.Order), func(k int) {
 		i := t.Order[k]
 		if t.Gaps[i] == nil {
 			return

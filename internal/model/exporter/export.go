@@ -13,7 +13,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/imported"
 	"github.com/kelvin-ebm/kelvin/internal/compute/nodes"
 	"github.com/kelvin-ebm/kelvin/internal/compute/onnxwriter"
-	"github.com/kelvin-ebm/kelvin/internal/compute/ops"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -103,13 +102,13 @@ type recordingBackend struct {
 }
 
 type recordingBuilder struct {
-	ops.Ops
+	nodes.Ops
 	backend *recordingBackend
 }
 
 func (b *recordingBackend) Builder(name string) compute.Builder {
 	inner := b.Backend.Builder(name)
-	return ops.AsBuilder(inner, recordingBuilder{ops.Of(inner), b})
+	return nodes.AsBuilder(inner, recordingBuilder{nodes.OpsOf(inner), b})
 }
 
 func (b recordingBuilder) Constant(flat any, dims ...int) (compute.Value, error) {

@@ -4,7 +4,7 @@ import (
 	"github.com/gomlx/compute"
 	"github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/compute/ops"
+	"github.com/kelvin-ebm/kelvin/internal/compute/nodes"
 )
 
 // This file builds the function whose true gradient is that of a function with StopGradient: the stopped values stay those of a fixed point.
@@ -17,13 +17,13 @@ type holdingBackend struct {
 }
 
 type holdingBuilder struct {
-	ops.Ops
+	nodes.Ops
 	backend *holdingBackend
 }
 
 func (b *holdingBackend) Builder(name string) compute.Builder {
 	inner := b.Backend.Builder(name)
-	return ops.AsBuilder(inner, holdingBuilder{ops.Of(inner), b})
+	return nodes.AsBuilder(inner, holdingBuilder{nodes.OpsOf(inner), b})
 }
 
 func (b holdingBuilder) Identity(x compute.Value) (compute.Value, error) {

@@ -7,7 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
+	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -90,7 +90,7 @@ func scatterOf(points []point, mean, weights []float64) triangle {
 		threads = coresFor(len(points) * dim * dim)
 	}
 	edge := func(thread int) int { return int(float64(dim) * math.Sqrt(float64(thread)/float64(threads))) } // of equal areas
-	parallel.For(threads, func(thread int) {
+	compute.Parallel(threads, func(thread int) {
 		z, from, to := make([]float64, dim), edge(thread), edge(thread+1)
 		for i, p := range points {
 			if !(weights[i] > 0) {

@@ -10,9 +10,9 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/support/parallel"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
@@ -200,7 +200,7 @@ func (w *openRound) compare() (rhat, ess map[string]float64) {
 	names := []string{"energy", "V"}
 	statistics := []func(draw) float64{func(d draw) float64 { return d.energy }, func(d draw) float64 { return d.v }}
 	disagreements := make([]float64, w.dim())
-	parallel.For(w.dim(), func(j int) { disagreements[j] = disagreement(w.series(coordinate(j))) })
+	compute.Parallel(w.dim(), func(j int) { disagreements[j] = disagreement(w.series(coordinate(j))) })
 	for _, j := range highest(rng.Indices(w.dim()), maxCompared, func(j int) float64 { return disagreements[j] }) {
 		name := w.Names[j]
 		if slices.Contains(names, name) {
@@ -210,7 +210,7 @@ func (w *openRound) compare() (rhat, ess map[string]float64) {
 	}
 	rhat, ess = map[string]float64{}, map[string]float64{}
 	var merging sync.Mutex
-	parallel.For(len(names), func(i int) {
+	compute.Parallel(len(names), func(i int) {
 		ownRHat, ownESS := diagnostics.Compared(names[i:i+1], [][][]float64{w.series(statistics[i])})
 		merging.Lock()
 		defer merging.Unlock()

@@ -11,7 +11,7 @@ import (
 	"github.com/vbauerster/mpb/v8/decor"
 	"golang.org/x/term"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // This file shows people the progress of a file transfer.
@@ -40,12 +40,12 @@ const tellEvery = 30 * time.Second
 
 // NewBar begins to show a transfer of total bytes. If out is nil, nothing is shown.
 func NewBar(out io.Writer, label string, total int64) *Bar {
-	now, label := time.Now(), terminal.Printable(label)
+	now, label := time.Now(), usertext.Printable(label)
 	b := &Bar{out: out, label: label, total: total, start: now, told: now}
 	if out == nil {
 		return b
 	}
-	if f, ok := terminal.Unguard(out).(*os.File); ok && term.IsTerminal(int(f.Fd())) {
+	if f, ok := usertext.Unguard(out).(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 		b.all = mpb.New(mpb.WithOutput(f), mpb.WithWidth(40))
 		b.one = b.all.New(total, mpb.BarStyle().Lbound("").Filler("━").Tip("━").Padding("─").Rbound(""),
 			mpb.PrependDecorators(decor.Name(label+" ")),

@@ -11,7 +11,7 @@ import (
 	"github.com/vbauerster/mpb/v8/decor"
 	"golang.org/x/term"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // Colour sequences of the bar, readable on dark and light backgrounds. The words have no colour, because mpb would count the sequences as
@@ -49,8 +49,8 @@ func newBar(w io.Writer, o ProgressOptions) *bar {
 	if o.Width <= 0 {
 		o.Width = 80
 	}
-	out, width, height := sized(terminal.Unguard(w), o)
-	o.Name = terminal.Printable(o.Name)
+	out, width, height := sized(usertext.Unguard(w), o)
+	o.Name = usertext.Printable(o.Name)
 	b := &bar{w: w, o: o, pace: newPace(o), width: width}
 	b.progress = mpb.New(mpb.WithOutput(out), mpb.WithWidth(o.Width), mpb.ForceTTY(), mpb.WithAutoRefresh())
 	style := mpb.BarStyle().Lbound("").Rbound("").Filler("━").Tip("╸").Padding("─").
@@ -167,7 +167,7 @@ func (b *bar) total() int {
 func (b *bar) Log(line string) {
 	b.gate.RLock()
 	defer b.gate.RUnlock()
-	line = terminal.Printable(strings.TrimSuffix(line, "\n"))
+	line = usertext.Printable(strings.TrimSuffix(line, "\n"))
 	b.mu.Lock()
 	width := b.width
 	b.mu.Unlock()

@@ -10,7 +10,7 @@ import (
 	"github.com/vbauerster/mpb/v8"
 	"github.com/vbauerster/mpb/v8/decor"
 
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 const (
@@ -64,7 +64,7 @@ func (b *bar) replicaRows(n, width int) []string {
 	}
 	var lines []string
 	for _, r := range shown {
-		line := fit(fmt.Sprintf("%*s", id, terminal.Printable(r.ID)), width)
+		line := fit(fmt.Sprintf("%*s", id, usertext.Printable(r.ID)), width)
 		space := width - columns(line)
 		add := func(text string, columns int) {
 			if space >= columns+2 {

@@ -19,7 +19,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
-	"github.com/kelvin-ebm/kelvin/internal/support/terminal"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -431,5 +431,5 @@ func minAndMean(accept []float64) (minAccept, mean float64) {
 
 // writeLine writes with one call, so that lines of several writers do not mix. It ignores errors, since a closed terminal should not end a run.
 func writeLine(w io.Writer, line string) {
-	_, _ = io.WriteString(terminal.Guard(w), strings.TrimSuffix(line, "\n")+"\n")
+	_, _ = io.WriteString(usertext.Guard(w), strings.TrimSuffix(line, "\n")+"\n")
 }

@@ -1,5 +1,4 @@
-// Package parallel runs the independent iterations of a loop on all cores.
-package parallel
+package compute
 
 import (
 	"runtime"
@@ -7,8 +6,8 @@ import (
 	"sync/atomic"
 )
 
-// For calls f once for each of 0 to n − 1, in any order, and returns when all calls have.
-func For(n int, f func(i int)) {
+// Parallel calls f once for each of 0 to n − 1, on all cores and in any order, and returns when all calls have.
+func Parallel(n int, f func(i int)) {
 	workers := min(n, runtime.GOMAXPROCS(0))
 	if workers == 1 {
 		for i := range n {

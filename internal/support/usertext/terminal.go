@@ -1,11 +1,4 @@
-// Package terminal keeps control characters out of what people read. A column, a file or a note may have anyone's text, and a terminal would
-// take such characters for commands.
-//
-//	out := terminal.Guard(os.Stderr)
-//	fmt.Fprintln(out, "column", name)
-//
-// Only code that draws, such as a progress bar, writes to [Unguard] of a stream. It passes its own texts through [Printable].
-package terminal
+package usertext
 
 import (
 	"fmt"
@@ -14,6 +7,14 @@ import (
 	"unicode"
 	"unicode/utf8"
 )
+
+// This file keeps control characters out of what people read. A column, a file or a note may have anyone's text, and a terminal would
+// take such characters for commands.
+//
+//	out := usertext.Guard(os.Stderr)
+//	fmt.Fprintln(out, "column", name)
+//
+// Only code that draws, such as a progress bar, writes to [Unguard] of a stream. It passes its own texts through [Printable].
 
 // Printable spells all control characters but line feeds and tabs as JSON does, such as \u001b. So a text of JSON keeps its meaning.
 func Printable(text string) string {

@@ -1,5 +1,4 @@
-// Package ops lets a type that has the operations of one function be the builder of a backend.
-package ops
+package nodes
 
 import (
 	"fmt"
@@ -9,6 +8,8 @@ import (
 	"github.com/gomlx/compute/shapes"
 )
 
+// This file lets a type that has the operations of one function be the builder of a backend.
+
 // Ops builds a program that has only a main function.
 type Ops interface {
 	compute.Function
@@ -16,13 +17,13 @@ type Ops interface {
 	Compile(outputs []compute.Value, shardings []*compute.ShardingSpec) (compute.Executable, error)
 }
 
-// None refuses every operation. GoMLX then composes the fused ones of others.
-var None = notimplemented.Function{ErrFn: func(op compute.OpType) error {
+// NoOps refuses every operation. GoMLX then composes the fused ones of others.
+var NoOps = notimplemented.Function{ErrFn: func(op compute.OpType) error {
 	return fmt.Errorf("the operation %s: %w", op, compute.ErrNotImplemented)
 }}
 
-// Of returns the main function of b.
-func Of(b compute.Builder) Ops { return mainFunction{b.Main(), b} }
+// OpsOf returns the main function of b.
+func OpsOf(b compute.Builder) Ops { return mainFunction{b.Main(), b} }
 
 type mainFunction struct {
 	compute.Function
@@ -40,7 +41,7 @@ func (f mainFunction) Compile(outputs []compute.Value, shardings []*compute.Shar
 
 // AsBuilder returns inner with main as its main function. It has no fused operations, since those lack second derivatives.
 func AsBuilder(inner compute.Builder, main Ops) compute.Builder {
-	return builder{inner, &function{nested: nested{main}, FusedOps: None}}
+	return builder{inner, &function{nested: nested{main}, FusedOps: NoOps}}
 }
 
 type builder struct {
