@@ -21,7 +21,7 @@ func TestErrorsAboutFlagsCarryThem(t *testing.T) {
 		source, err := os.ReadFile(file)
 		must(t, err)
 		for line := range strings.Lines(string(source)) {
-			if textOnly.MatchString(line) && !strings.Contains(line, "fault.WithFlag(") {
+			if textOnly.MatchString(line) && !strings.Contains(line, "advice.WithFlag(") {
 				t.Errorf("%s: want FlagErrorf in %s", file, strings.TrimSpace(line))
 			}
 		}
