@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gomlx/compute"
 	"github.com/gomlx/gomlx/core/graph"
 	"github.com/gomlx/gomlx/ml/layers"
 	ml "github.com/gomlx/gomlx/ml/model"
@@ -46,9 +47,16 @@ func TestAFailedFitOfTheTailsIsAnError(t *testing.T) {
 	}
 }
 
-// The Go backend lacks Atan2.
+// The activation refuses as a backend does that lacks an operation.
 func TestANetworkThatNeedsXLAKeepsItsWall(t *testing.T) {
-	m, theta := buildWithTails(t, func(x *graph.Node) *graph.Node { return graph.Atan2(x, graph.OnesLike(x)) })
+	isBuilt := false
+	m, theta := buildWithTails(t, func(x *graph.Node) *graph.Node {
+		if isBuilt {
+			panic(compute.ErrNotImplemented)
+		}
+		return graph.Sin(x)
+	})
+	isBuilt = true
 	if found, err := m.tails().fit(theta, nil); found != nil || err != nil {
 		t.Errorf("%v, %v, want no tails and no error", found, err)
 	}
