@@ -28,12 +28,8 @@ func energiesAt(ctx context.Context, b *backend.Backend, compiled *engine.Progra
 
 // EnergiesAt evaluates the energy of the learner's model at points x [n·dim] in the units of the data. The error is
 // [engine.ErrNoEnergy] for a model that is a vector field. Outside of the model's bounds and subspace the energy rises steeply.
-func (m *Model) EnergiesAt(ctx context.Context, b *backend.Backend, l engine.Learner, x []float64, scores bool) (*sampling.PointEnergies, error) {
-	return m.EnergiesAgain(ctx, b, nil, l, x, scores)
-}
-
-// EnergiesAgain is [Model.EnergiesAt] for repeated calls: compiled keeps the programs, and must only be used with this learner.
-func (m *Model) EnergiesAgain(ctx context.Context, b *backend.Backend, compiled *engine.Programs, l engine.Learner, x []float64, scores bool) (*sampling.PointEnergies, error) {
+// compiled may be nil; otherwise it keeps the programs for repeated calls, and must only be used with this learner.
+func (m *Model) EnergiesAt(ctx context.Context, b *backend.Backend, compiled *engine.Programs, l engine.Learner, x []float64, scores bool) (*sampling.PointEnergies, error) {
 	if m.Field() != nil {
 		return nil, engine.ErrNoEnergy
 	}

@@ -324,7 +324,7 @@ func (r *Run) CheckPoints(d *datasets.Dataset) error {
 // EnergiesAt evaluates the energy of the run's model at points x [n·dim] in the units of the data. The error is
 // [engine.ErrNoEnergy] for a model that is a vector field.
 func (r *Run) EnergiesAt(ctx context.Context, x []float64, scores bool) (*sampling.PointEnergies, error) {
-	return r.Parts.EnergiesAgain(ctx, r.Backend, r.points, r.Trainer, x, scores)
+	return r.Parts.EnergiesAt(ctx, r.Backend, r.points, r.Trainer, x, scores)
 }
 
 // ReadRows reads every row of a file for Score, in the file's order and units. Columns, letters and words are encoded as in the run's data.
