@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-
 	"github.com/kelvin-ebm/kelvin/internal/cluster/kube"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 )
