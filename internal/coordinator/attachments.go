@@ -26,9 +26,6 @@ const TrajectoryPart = attached + "trajectory-"
 // PicturePart is the name for the last picture of the model on the page of the experiment, as JSON, if there are no frames.
 const PicturePart = attached + "picture.json"
 
-// RowsPart is the name for a description of the training data, in cuts of versions without [cuts.FactsFile].
-const RowsPart = attached + "rows"
-
 // Attachment reports whether a part in the ledger is not a part of the cut itself: it is stored with every cut of the experiment, or
 // describes where this cut was made.
 func Attachment(part string) bool { return part == PlatformPart || strings.HasPrefix(part, attached) }

@@ -338,7 +338,7 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 			return nil, fmt.Errorf("coordinator: no replica is left at step %d: start at least one to continue from %s", f.at, where)
 		}
 		generation, err := f.store.Open(holders, from)
-		if lost, ok := errors.AsType[*GoneError](err); ok { // they were still alive a moment ago
+		if lost, ok := errors.AsType[*goneError](err); ok { // they were still alive a moment ago
 			for _, id := range lost.Replicas {
 				f.members.drop(id, tokens[id])
 			}

@@ -2,7 +2,6 @@ package coordinator
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -56,11 +55,6 @@ func (j *LedgerStore) noteRoom(err error) {
 	}
 	j.full.Store(full)
 	j.tell(err)
-}
-
-// Of returns the store of another experiment.
-func (j *LedgerStore) Of(exp ledger.ID) *LedgerStore {
-	return NewLedgerStore(j.lead, j.node, exp, j.cost)
 }
 
 // apply proposes a command until its outcome is known. A repetition of a command has no effect.
@@ -209,15 +203,6 @@ func (j *LedgerStore) check(c ledger.Cut) (checkpoint.Index, error) {
 	}
 }
 
-// ReadCut reads a cut of the ledger from its blobs, and verifies all of them.
-func ReadCut(c ledger.Cut, blob func(ledger.Digest) ([]byte, error)) (*checkpoint.Cut, error) {
-	manifest, err := blob(c.Manifest)
-	if err != nil {
-		return nil, err
-	}
-	return checkpoint.FromBlobs(manifest, func(_ string, sum [sha256.Size]byte) ([]byte, error) { return blob(ledger.Digest(sum)) })
-}
-
 // Register implements [Store].
 func (j *LedgerStore) Register(r transport.Register) (uint64, error) {
 	out, err := j.apply(ledger.Register{Replica: r.Replica, Incarnation: r.Incarnation, Device: r.Device, Platform: r.Platform, Takeover: true})
@@ -255,7 +240,7 @@ func (j *LedgerStore) Open(holders []string, from int) (uint64, error) {
 	if len(lost) == 0 {
 		return 0, fmt.Errorf("coordinator: generation %d: %w", exp.Generation+1, out.Err)
 	}
-	return 0, &GoneError{slices.Compact(lost)}
+	return 0, &goneError{slices.Compact(lost)}
 }
 
 // Commit implements [Store].

@@ -179,7 +179,7 @@ func (h *openStore) Open(holders []string, from int) (uint64, error) {
 	}
 	for _, id := range holders {
 		if h.leases[id].Token == 0 {
-			return 0, &GoneError{[]string{id}}
+			return 0, &goneError{[]string{id}}
 		}
 	}
 	if last := -1; from != last && (h.cut == nil || h.cut.Step != from) {

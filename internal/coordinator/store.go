@@ -24,7 +24,7 @@ type Store interface {
 	// End ends a lease if it still has this token.
 	End(id string, token uint64, lost bool) error
 	// Open begins a generation, from the cut of a step or from the start (from = −1). It returns its number, which is larger than all
-	// earlier ones. If leases of holders have ended, the error is a *GoneError.
+	// earlier ones. If leases of holders have ended, the error is a *goneError.
 	Open(holders []string, from int) (generation uint64, err error)
 	// Commit begins to store a cut.
 	Commit(generation uint64, cut checkpoint.Cut) Commitment
@@ -77,10 +77,10 @@ var (
 	ErrInconsistent = errors.New("the cut breaks the conservation laws")
 )
 
-// GoneError contains the replicas whose leases have ended.
-type GoneError struct{ Replicas []string }
+// goneError contains the replicas whose leases have ended.
+type goneError struct{ Replicas []string }
 
-func (e *GoneError) Error() string {
+func (e *goneError) Error() string {
 	return fmt.Sprintf("the lease of replica %s has ended", strings.Join(e.Replicas, ", "))
 }
 
@@ -129,7 +129,7 @@ func (m *memoryStore) Open(holders []string, _ int) (uint64, error) {
 	defer m.mu.Unlock()
 	lost := slices.DeleteFunc(slices.Clone(holders), func(id string) bool { return m.leases[id].Token != 0 })
 	if len(lost) > 0 {
-		return 0, &GoneError{lost}
+		return 0, &goneError{lost}
 	}
 	m.generation++
 	return m.generation, nil

@@ -89,7 +89,7 @@ func (t *Trainer) newAdapting() error {
 			return fmt.Errorf("engine: sampler.box: [%g, %g] holds nothing of the reference, want a box around the data", sp.Sampler.Box[0], sp.Sampler.Box[1])
 		}
 		if sp.Variational {
-			t.group.SetReference(a.reference)
+			t.group.setReference(a.reference)
 		}
 	}
 	// Without a ladder the step size is fixed, unless the experiment sets target_accept.
@@ -345,7 +345,7 @@ func (t *Trainer) refit() {
 	a := &t.adapting
 	a.reference = a.fitted.gaussian(a.reference)
 	a.fitted = moments{}
-	t.group.SetReference(a.reference)
+	t.group.setReference(a.reference)
 	t.tablesAt = tables{} // step sizes follow its width
 	t.forget()
 }

@@ -266,7 +266,7 @@ func TestVirtualSwapsHaveTheSameMeanAndLessVariance(t *testing.T) {
 		if _, err := tr.Explore(); err != nil {
 			t.Fatal(err)
 		}
-		live, err := tr.group.Live()
+		live, err := tr.group.live()
 		if err != nil {
 			t.Fatal(err)
 		}

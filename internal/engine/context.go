@@ -24,8 +24,8 @@ import (
 // belongs to row b of the batch: the scans after a step move the columns of the next batch, whose target rung then gives that batch its
 // negatives.
 
-// ErrNeedsContexts is returned for the energies of a conditional model at points without contexts; see [AtContexts].
-var ErrNeedsContexts = errors.New("engine: the model is conditional: its energies need a context for each point")
+// errNeedsContexts is returned for the energies of a conditional model at points without contexts; see [AtContexts].
+var errNeedsContexts = errors.New("engine: the model is conditional: its energies need a context for each point")
 
 // validateContext checks the settings that a context excludes.
 func (s Spec) validateContext() error {

@@ -158,7 +158,7 @@ func TestAConditionalTrainingFindsTheSlope(t *testing.T) {
 				tr := trainedFor(t, testutil.Backend(t, backend.Go), cfg, 100)
 				// The standard error from the rows is 0.004, and chains on their first visit lag behind.
 				near(t, "slope", float64(must[[]float32](t)(tr.Theta())[0]), 0.7, 0.03)
-				if _, err := tr.Energies(make([]float32, invarianceDim)); !errors.Is(err, ErrNeedsContexts) {
+				if _, err := tr.Energies(make([]float32, invarianceDim)); !errors.Is(err, errNeedsContexts) {
 					t.Errorf("energies without contexts: %v", err)
 				}
 			})

@@ -24,7 +24,7 @@ func TestLogZCoverage(t *testing.T) {
 	const seeds = 100
 	within, mean := [2]int{}, 0.0
 	for seed := range uint64(seeds) {
-		s.Reseed(seed + 1)
+		s.reseed(seed + 1)
 		if err := s.Start(nil); err != nil {
 			t.Fatal(err)
 		}

@@ -302,7 +302,7 @@ func (t *Trainer) restoreAdaptation(chains []checkpoint.Tensor, meta cuts.Meta) 
 			return fmt.Errorf("reference of %d dimensions, want a valid one of %d: %w", q.Dim(), sp.dim(), err)
 		}
 		a.reference, a.fitted = q, moments{meta.Fitted, slices.Clone(in.fitted.sum), slices.Clone(in.fitted.squares)} // the sums then continue in these slices
-		t.group.SetReference(q)
+		t.group.setReference(q)
 	}
 	a.points, a.refitAt = meta.Points, meta.RefitAt
 	if t.ensemble == nil {

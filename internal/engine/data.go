@@ -382,7 +382,7 @@ func (t *DataTrainer) Energies(x []float32) ([]float64, error) {
 		return nil, err
 	}
 	if t.contextDim() > 0 {
-		return nil, ErrNeedsContexts
+		return nil, errNeedsContexts
 	}
 	return t.theta.Energies(x, cmp.Or(t.cfg.Temperature, 1))
 }

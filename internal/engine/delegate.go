@@ -37,14 +37,14 @@ type shardAnswer struct {
 // scans unless the round has an Each. It is cheapest if the tasks of a shard go to the same sampler, which then keeps its states.
 func (s *Sampler) Delegate(do func(task []byte) (answer []byte, err error)) {
 	if do == nil {
-		s.DelegateShards(nil)
+		s.delegateShards(nil)
 		return
 	}
-	s.DelegateShards(func(_ int, task []byte) ([]byte, error) { return do(task) })
+	s.delegateShards(func(_ int, task []byte) ([]byte, error) { return do(task) })
 }
 
-// DelegateShards is [Sampler.Delegate] for a caller that places tasks by the number of their shard.
-func (s *Sampler) DelegateShards(do func(shard int, task []byte) (answer []byte, err error)) {
+// delegateShards is [Sampler.Delegate] for a caller that places tasks by the number of their shard.
+func (s *Sampler) delegateShards(do func(shard int, task []byte) (answer []byte, err error)) {
 	if s.borrow = nil; do == nil {
 		return
 	}

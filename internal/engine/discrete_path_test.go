@@ -68,7 +68,7 @@ func TestLaddersOfDiscreteModels(t *testing.T) {
 				SiteReference: tc.q, Rungs: cfg.Rungs, Chains: cfg.Chains, Sampler: samplers.Config{Kind: kind, Steps: 3}.WithDefaults()}}))
 			t.Cleanup(s.Close)
 			for seed := range tc.seeds {
-				s.Reseed(uint64(seed + 1))
+				s.reseed(uint64(seed + 1))
 				if err := s.StartFrom(tc.weights, Adapted{}); err != nil {
 					t.Fatal(err)
 				}

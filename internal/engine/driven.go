@@ -68,8 +68,8 @@ func (d *driven) Start(theta, contexts []float32) error {
 	return d.t.StartAt(theta)
 }
 
-// SetWeights replaces the weights. Unlike [Trainer.SetTheta] it lets the next step measure how far they have moved the distributions.
-func (d *driven) SetWeights(theta []float32) { d.t.group.SetTheta(theta) }
+// setWeights replaces the weights. Unlike [Trainer.SetTheta] it lets the next step measure how far they have moved the distributions.
+func (d *driven) setWeights(theta []float32) { d.t.group.SetTheta(theta) }
 
 // Step makes the scans of one training step, and adapts if that is due. The first ladders begin at starts, [rungs·n·dim], and get contexts,
 // [m·context]; both may be nil. The report has no loss.
@@ -216,7 +216,7 @@ func (d *driven) Follow(setup []byte) error {
 			return err
 		}
 	} else {
-		d.SetWeights(arrays[1])
+		d.setWeights(arrays[1])
 	}
 	t.step = int(step[0][0])
 	return t.setSteps(t.step)

@@ -18,7 +18,7 @@ func (d *driven) UpdateWeights(theta []float32, from, to int) error {
 	g := d.t.group
 	size := 1 << bits.Len(uint(to-from-1)) // a power of two, since each size needs its own program
 	if !g.onGPU() || !g.alone || size >= len(theta) {
-		d.SetWeights(theta)
+		d.setWeights(theta)
 		return nil
 	}
 	from = min(from, len(theta)-size)

@@ -79,7 +79,7 @@ func TestOneSweepKeepsTheDistributionOfEveryRung(t *testing.T) {
 			if _, err := s.Scan(2*parity+1, Draw{Perm: swept.Perm}); err != nil {
 				t.Fatal(err)
 			}
-			x, err := s.Live()
+			x, err := s.live()
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -112,7 +112,7 @@ func TestOneSweepKeepsTheDistributionOfEveryRung(t *testing.T) {
 					}
 					s := start(t, b, spec, betas, steps)
 					if variational {
-						s.SetReference(*q)
+						s.setReference(*q)
 					}
 					for parity := range uint64(2) {
 						if p := smallest(s, parity, 1); !(p > level) {

@@ -55,7 +55,7 @@ func TestNegativesAreTakenAfterTheSweep(t *testing.T) {
 					got := []float64{r.Scores.Positives, r.Scores.Negatives, r.Scores.Loss, r.Scores.GradNorm}
 					want := []float64{1.25, energy, 1.25 - energy, math.Hypot(1.25-energy, -1.5-slope)}
 					testutil.Compare(t, name+": scores", got, testutil.Array(want, 4), testutil.Tolerance{RTol: 1e-6})
-					live, err := s.Live()
+					live, err := s.live()
 					if err != nil {
 						t.Fatal(err)
 					}

@@ -129,7 +129,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		g.shards = append(g.shards, chains)
 	}
 	if spec.Variational {
-		g.SetReference(*spec.Reference)
+		g.setReference(*spec.Reference)
 	}
 	return g, nil
 }
@@ -230,8 +230,8 @@ func (g *group) State() (State, error) {
 	return st, err
 }
 
-// Live collects the chains of all shards on every process, [rows·dim], as the last scan left them.
-func (g *group) Live() ([]float32, error) {
+// live collects the chains of all shards on every process, [rows·dim], as the last scan left them.
+func (g *group) live() ([]float32, error) {
 	live, _, err := g.states(true, false)
 	return live, err
 }
@@ -250,7 +250,7 @@ func (g *group) Energies(x []float32) ([]float64, error) {
 		return nil, err
 	}
 	if g.spec.Context > 0 {
-		return nil, ErrNeedsContexts
+		return nil, errNeedsContexts
 	}
 	return g.theta.Energies(x, 1)
 }
@@ -293,9 +293,9 @@ func (g *group) SetTables(steps, noise []float64) {
 	}
 }
 
-// SetReference changes the reference q of a linear path, without a new program; needs Spec.Variational. The next scan uses it; the values V
+// setReference changes the reference q of a linear path, without a new program; needs Spec.Variational. The next scan uses it; the values V
 // of the last scan belong to the old q. q must have the dimension of the states.
-func (g *group) SetReference(q models.Gaussian) {
+func (g *group) setReference(q models.Gaussian) {
 	g.agreed.setReference(q)
 	for _, s := range g.heldShards() {
 		s.SetReference(q)

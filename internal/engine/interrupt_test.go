@@ -24,7 +24,7 @@ func (c *cancelledAfter) Err() error {
 
 func TestADescentEndsBetweenLevels(t *testing.T) {
 	spec := noisyMixtureConfig("ladder", 1).Spec
-	_, err := DescendEach(&cancelledAfter{t.Context(), 3}, testutil.Backend(t, backend.Go), spec, nil, 64, 16, func([]float32) error {
+	_, err := descendEach(&cancelledAfter{t.Context(), 3}, testutil.Backend(t, backend.Go), spec, nil, 64, 16, func([]float32) error {
 		t.Error("the batch was finished after the interrupt")
 		return nil
 	})

@@ -215,14 +215,14 @@ func (t *Trainer) descend(ctx context.Context) error {
 	return nil
 }
 
-// Descend draws n states of a [models.Noisy] network, [n·dim], by denoising draws of the reference over the given number of levels, without
+// descend draws n states of a [models.Noisy] network, [n·dim], by denoising draws of the reference over the given number of levels, without
 // tests, as a diffusion model does. They are not exact samples of its energy.
-func Descend(ctx context.Context, b *backend.Backend, spec Spec, theta []float32, levels, n int) ([]float32, error) {
-	return DescendEach(ctx, b, spec, theta, levels, n, func([]float32) error { return nil })
+func descend(ctx context.Context, b *backend.Backend, spec Spec, theta []float32, levels, n int) ([]float32, error) {
+	return descendEach(ctx, b, spec, theta, levels, n, func([]float32) error { return nil })
 }
 
-// DescendEach is [Descend], and calls each with all states so far after every batch. An error of each ends it.
-func DescendEach(ctx context.Context, b *backend.Backend, spec Spec, theta []float32, levels, n int, each func(x []float32) error) ([]float32, error) {
+// descendEach is [descend], and calls each with all states so far after every batch. An error of each ends it.
+func descendEach(ctx context.Context, b *backend.Backend, spec Spec, theta []float32, levels, n int, each func(x []float32) error) ([]float32, error) {
 	compiled := &Programs{}
 	defer compiled.Close()
 	var out []float32
@@ -295,7 +295,7 @@ func logZByLadder(r *ladder.Recorder) (values []float64) {
 // DescentRows is the number of states in a batch of [DescendBatch].
 const DescentRows = 256
 
-// DescendBatch returns one batch of the n states of [Descend]: those from batch·DescentRows on. Batches are independent of each other, and
+// DescendBatch returns one batch of the n states of [descend]: those from batch·DescentRows on. Batches are independent of each other, and
 // may share compiled programs.
 func DescendBatch(ctx context.Context, b *backend.Backend, compiled *Programs, spec Spec, theta []float32, levels, n, batch int) ([]float32, error) {
 	first := batch * DescentRows

@@ -179,7 +179,7 @@ func TestLadderEnforcesThePenaltyOnTheTails(t *testing.T) {
 
 // The descent has no tests, so it keeps the shares of the levels at which the modes separate.
 func TestDescentIsApproximate(t *testing.T) {
-	x, err := Descend(t.Context(), testutil.Backend(t, backend.Go), noisyMixtureConfig("ladder", 1).Spec, nil, 64, 2000)
+	x, err := descend(t.Context(), testutil.Backend(t, backend.Go), noisyMixtureConfig("ladder", 1).Spec, nil, 64, 2000)
 	if err != nil {
 		t.Fatal(err)
 	}

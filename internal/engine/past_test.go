@@ -40,7 +40,7 @@ func TestRungsKeepTheDistributionsOfTheirModels(t *testing.T) {
 	}
 	for range 1500 {
 		must[Result](t)(tr.Explore())
-		rows := rng.Rows(must[[]float32](t)(tr.group.Live()), tr.Dim(), tr.perm)
+		rows := rng.Rows(must[[]float32](t)(tr.group.live()), tr.Dim(), tr.perm)
 		for k, m := range means {
 			n := layout.Chains * tr.Dim()
 			m.add(rows[k*n : (k+1)*n])

@@ -45,7 +45,7 @@ func AtPointsAgain(ctx context.Context, b *backend.Backend, compiled *Programs, 
 	}
 	n, maxSize := len(x)/dim, programs.PointsAtOnce(e, len(x)/dim)
 	if !models.IsCoupled(e) {
-		maxSize = ApplyRowLimit(ctx, maxSize)
+		maxSize = applyRowLimit(ctx, maxSize)
 	}
 	size := min(n, maxSize)
 	if compiled == nil {
@@ -147,8 +147,8 @@ func (v *Evaluator) Close() {
 // MaxEnumerated is the largest number of states for [LogZByEnumeration].
 const MaxEnumerated = 1 << 22
 
-// ErrTooManyStates says that a model has too many states for an enumeration.
-var ErrTooManyStates = fmt.Errorf("engine: more than %d states", MaxEnumerated)
+// errTooManyStates says that a model has too many states for an enumeration.
+var errTooManyStates = fmt.Errorf("engine: more than %d states", MaxEnumerated)
 
 // Enumerable returns the number of states for [LogZByEnumeration]; +Inf for real numbers.
 func Enumerable(spec Spec) float64 {
@@ -171,7 +171,7 @@ func (s Spec) fewerHidden() *models.RBM {
 }
 
 // LogZByEnumeration returns log Σ exp(−E) over all states of the discrete energy of a spec with the weights theta, in the flat order of its
-// parameters. For an RBM it adds up the states of the smaller layer. The error is ErrTooManyStates if there are too many.
+// parameters. For an RBM it adds up the states of the smaller layer. The error is errTooManyStates if there are too many.
 func LogZByEnumeration(b *backend.Backend, spec Spec, theta []float32) (float64, error) {
 	return LogZByEnumerationContext(context.Background(), b, spec, theta)
 }
@@ -186,7 +186,7 @@ func LogZByEnumerationContext(ctx context.Context, b *backend.Backend, spec Spec
 		space, dim, build = states.Space{Sites: rbm.Hidden(), Values: 2}, rbm.Hidden(), rbm.HiddenEnergy
 	}
 	if !space.Discrete() || space.Count() > MaxEnumerated {
-		return 0, ErrTooManyStates
+		return 0, errTooManyStates
 	}
 	weights := thetaTensor(theta)
 	defer backend.Release(weights)

@@ -327,7 +327,7 @@ func TestReferenceMovesWithoutANewProgram(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				live, err := s.Live()
+				live, err := s.live()
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -344,7 +344,7 @@ func TestReferenceMovesWithoutANewProgram(t *testing.T) {
 			}
 			for _, reference := range []*models.Gaussian{q, moved} {
 				want := scan(shard(reference, false))
-				variational.SetReference(*reference)
+				variational.setReference(*reference)
 				if err := variational.Load(first); err != nil {
 					t.Fatal(err)
 				}

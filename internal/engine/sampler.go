@@ -151,8 +151,8 @@ func (s *Sampler) forget(from Adapted) {
 	clear(s.age)
 }
 
-// Reseed sets another seed for the next start. The seed is an input of the programs.
-func (s *Sampler) Reseed(seed uint64) {
+// reseed sets another seed for the next start. The seed is an input of the programs.
+func (s *Sampler) reseed(seed uint64) {
 	s.t.cfg.Spec.Seed = seed
 	for _, shard := range s.t.group.heldShards() {
 		shard.Seed = seed
@@ -214,7 +214,7 @@ func (s *Sampler) Chains() ([]float32, error) {
 	if err := s.collect(); err != nil {
 		return nil, err
 	}
-	rows, err := s.t.group.Live()
+	rows, err := s.t.group.live()
 	if err != nil {
 		return nil, err
 	}

@@ -146,7 +146,7 @@ func TestDelegateToAnySampler(t *testing.T) {
 		return all
 	}
 	s, other, tasks := startedSampler(t, b, cfg, theta), startedSampler(t, b, cfg, theta), make([]int, cfg.Shards)
-	s.DelegateShards(func(shard int, task []byte) ([]byte, error) {
+	s.delegateShards(func(shard int, task []byte) ([]byte, error) {
 		if tasks[shard]++; tasks[shard]%3 == 0 {
 			return s.ScanShard(task)
 		}

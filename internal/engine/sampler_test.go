@@ -313,7 +313,7 @@ func TestSamplerTakesOver(t *testing.T) {
 	if digest(t, other) != digest(t, s) {
 		t.Error("the sampler that took over went another way")
 	}
-	s.Reseed(2)
+	s.reseed(2)
 	cfg.Spec.Seed = 2
 	fresh := newSampler(t, b, cfg)
 	if err := s.Start(nil); err != nil {

@@ -118,7 +118,7 @@ func TestDoubleWellOfTwelveSeeds(t *testing.T) {
 	const seeds, halves, ladders, rungs, scans, truth = 12, 2, 64, 6, 2000, -0.440623
 	var high, unreliable atomic.Int32
 	run := func(t *testing.T, s *Sampler, seed uint64) {
-		s.Reseed(seed)
+		s.reseed(seed)
 		if err := s.StartFrom(nil, Adapted{}); err != nil {
 			t.Fatal(err)
 		}

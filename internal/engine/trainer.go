@@ -322,7 +322,7 @@ func (t *Trainer) TargetChains() ([]float32, error) {
 		}
 		return g.newLiveRows().rows(0, rows)
 	}
-	live, err := t.group.Live()
+	live, err := t.group.live()
 	if err != nil {
 		return nil, err
 	}

@@ -126,7 +126,7 @@ func (t *Trainer) endStep() error {
 // findLost adds to the fault of a step the chain that caused it, if a chain's state was not finite before. All processes of a group must
 // call it. The rows on the device belong to the scan after the step, without a pending sweep; a state that is not finite stays so.
 func (t *Trainer) findLost(fault *NonFiniteError) {
-	live, err := t.group.Live()
+	live, err := t.group.live()
 	if err != nil || fault.Place != placeOf["energy_model"] {
 		return
 	}

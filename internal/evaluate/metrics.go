@@ -52,8 +52,8 @@ func (ev *Evaluation) Numbers() []Number {
 	}
 	nats := fmt.Sprintf("%%.%df", ev.nllDecimals())
 	out := []Number{
-		{Key: "nll", Title: "test NLL", Unit: "nats", Format: nats, Better: Lower, Head: true, Value: quoted, Remark: ev.NLLRemark(), Missing: cmp.Or(ev.NLLDoubt, ev.NLLNote, ev.Withheld)},
-		{Title: "NLL, not reliable", Unit: "nats", Format: nats, Value: unquoted, Remark: ev.NLLRemark()},
+		{Key: "nll", Title: "test NLL", Unit: "nats", Format: nats, Better: Lower, Head: true, Value: quoted, Remark: ev.nllRemark(), Missing: cmp.Or(ev.NLLDoubt, ev.NLLNote, ev.Withheld)},
+		{Title: "NLL, not reliable", Unit: "nats", Format: nats, Value: unquoted, Remark: ev.nllRemark()},
 		{Key: "train_nll", Title: "training NLL", Unit: "nats", Format: nats, Head: true, Value: training, Remark: "of rows that the model has seen"},
 		{Key: "generalisation_gap", Title: "generalisation gap", Unit: "nats", Format: "%.4f", Better: Lower, Value: ev.Gap, Remark: gap},
 	}
@@ -126,7 +126,7 @@ func (ev *Evaluation) Rows() (rows []Row) {
 			rows = append(rows, Row{n.Title, "–", "not reliable: " + n.Missing, false})
 		}
 	}
-	for _, r := range slices.Concat(ev.PairRows(), ev.EvidenceRows(), ev.explorerRows()) {
+	for _, r := range slices.Concat(ev.pairRows(), ev.evidenceRows(), ev.explorerRows()) {
 		rows = append(rows, Row{r[0], r[1], r[2], false})
 	}
 	return rows
@@ -167,8 +167,8 @@ func (ev *Evaluation) nllDecimals() int {
 	return min(max(1-int(math.Floor(math.Log10(*ev.NLLError))), minDecimals), maxDecimals)
 }
 
-// NLLRemark describes the unit of the likelihood, its uncertainty, and the source of its log Z.
-func (ev *Evaluation) NLLRemark() string {
+// nllRemark describes the unit of the likelihood, its uncertainty, and the source of its log Z.
+func (ev *Evaluation) nllRemark() string {
 	remark := "nats"
 	if ev.NLLError != nil {
 		remark = fmt.Sprintf("nats ± %.*f, %d test rows", ev.nllDecimals(), *ev.NLLError, ev.TestRows)
@@ -195,8 +195,8 @@ func (ev *Evaluation) NLLRemark() string {
 	return remark
 }
 
-// PairRows returns names, values and remarks for the agreement between samples of discrete states and the data; none for real numbers.
-func (ev *Evaluation) PairRows() (rows [][3]string) {
+// pairRows returns names, values and remarks for the agreement between samples of discrete states and the data; none for real numbers.
+func (ev *Evaluation) pairRows() (rows [][3]string) {
 	for _, set := range []struct {
 		name string
 		of   *diagnostics.Agreement
@@ -222,8 +222,8 @@ func (ev *Evaluation) PairRows() (rows [][3]string) {
 	return append(rows, ev.subfamilyRows()...)
 }
 
-// EvidenceRows returns names, values and remarks for log Z from a ladder; none if it was not measured.
-func (ev *Evaluation) EvidenceRows() [][3]string {
+// evidenceRows returns names, values and remarks for log Z from a ladder; none if it was not measured.
+func (ev *Evaluation) evidenceRows() [][3]string {
 	if ev.Evidence == nil {
 		return nil
 	}

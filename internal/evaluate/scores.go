@@ -80,9 +80,9 @@ func (s *Scores) Name(i int) string {
 	return strconv.Itoa(i + 1)
 }
 
-// Arrays returns energy [n] and score [n, dim] as arrays for an npz file, with name [n] if the rows have names, and note [n] if some have
+// arrays returns energy [n] and score [n, dim] as arrays for an npz file, with name [n] if the rows have names, and note [n] if some have
 // no energy.
-func (s *Scores) Arrays() []datasets.Array {
+func (s *Scores) arrays() []datasets.Array {
 	out, n := s.PointEnergies.Arrays(), len(s.Energy)
 	if s.Outlier != nil {
 		out = append(out, datasets.Array{Name: "outlier_score", Shape: []int{n}, Data: s.Outlier})
@@ -102,7 +102,7 @@ func (s *Scores) Arrays() []datasets.Array {
 
 // Write writes the scores to a file: as a table if its name ends in .csv, else as npz. After an error there is no new file.
 func (s *Scores) Write(path string) error {
-	fill := func(w io.Writer) error { return datasets.WriteNPZ(w, s.Arrays()) }
+	fill := func(w io.Writer) error { return datasets.WriteNPZ(w, s.arrays()) }
 	if model.HasEnding(path, ".csv") {
 		fill = s.writeTable
 	}

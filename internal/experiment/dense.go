@@ -77,7 +77,7 @@ func (c *Config) describeLostRecipe() string {
 	if usual.classifyNetwork() != denseNetwork || usual.sizeOf(c.Data).isOfPotential() {
 		return ""
 	}
-	lost := status.Level.DescribeLoss()
+	lost := status.Level.describeLoss()
 	if !status.IsPlain {
 		lost = "the validation, " + lost
 	}

@@ -52,8 +52,8 @@ func (c *Config) ChooseGroups(groups, every int) (why string) {
 	return ""
 }
 
-// SetsAveraging reports whether the user has given a key of the section averaging, or the experiment is that of a run which has begun.
-func (c *Config) SetsAveraging() bool {
+// setsAveraging reports whether the user has given a key of the section averaging, or the experiment is that of a run which has begun.
+func (c *Config) setsAveraging() bool {
 	keys := []string{"averaging.groups", "averaging.every", "averaging.outer", "averaging.lr", "averaging.momentum", "averaging.format", "averaging.delay"}
 	return c.defaults == nil || c.facts.earlier != nil || c.facts.text.isStored() || slices.ContainsFunc(keys, c.isGiven)
 }
@@ -61,7 +61,7 @@ func (c *Config) SetsAveraging() bool {
 // whyNoGroups returns why Kelvin does not choose so many groups; "" if it may.
 func (c *Config) whyNoGroups(groups int) string {
 	switch {
-	case c.SetsAveraging():
+	case c.setsAveraging():
 		return "the experiment sets its averaging"
 	case c.Optimizer.MaxKL > 0 || c.Train.CorrectShares:
 		return "optimizer.max_kl and train.correct_shares need all chains in one group"

@@ -31,8 +31,8 @@ type RecipeStatus struct {
 	IsPlain bool
 }
 
-// DescribeLoss names the parts of the recipe that a run of this level lacks.
-func (l RecipeLevel) DescribeLoss() string {
+// describeLoss names the parts of the recipe that a run of this level lacks.
+func (l RecipeLevel) describeLoss() string {
 	switch {
 	case l < RecipeMixture:
 		return "the mixture as the reference, the whitening of correlations, the score prior, the search for spurious minima, SOAP and the blend"

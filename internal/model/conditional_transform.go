@@ -50,7 +50,7 @@ func (m conditionalRecipe) fitTransform(stored *Constants) (err error) {
 func (m conditionalRecipe) noteRecordedValues() {
 	const inspectedRows, coarse = 2000, 0.05 // the second in standard deviations
 	d := m.model.Data
-	rows, noisy := m.model.pointsOfRows(subset.Evenly(d, inspectedRows)), m.model.DequantisedColumns()
+	rows, noisy := m.model.pointsOfRows(subset.Evenly(d, inspectedRows)), m.model.dequantisedColumns()
 	for j, name := range NamesOr(d, "y") {
 		values := rng.Column(rows, d.Dim, j)
 		if f := columns.Detect(values); !noisy[j] && (f.Masses != nil || f.Step > 0 && f.Step > coarse*columns.Std(values)) {

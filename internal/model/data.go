@@ -151,9 +151,9 @@ func ColumnNames(names []string, n int) []string {
 	return names
 }
 
-// DequantisedColumns reports for each column of Data whether it has whole numbers with noise from 0 to 1, by data.dequantise or
+// dequantisedColumns reports for each column of Data whether it has whole numbers with noise from 0 to 1, by data.dequantise or
 // data.dequantise_columns. The indicators of categories have other noise.
-func (m *Model) DequantisedColumns() []bool {
+func (m *Model) dequantisedColumns() []bool {
 	of, d := m.Config.Data, m.Data
 	whole := make([]bool, d.Dim)
 	if of.Dequantise != "uniform" && len(of.DequantiseColumns) == 0 {
@@ -192,7 +192,7 @@ func (m *Model) Unscale(row []float64) {
 		}
 	}
 	if of := m.Config.Data; of.Dequantise == "uniform" || len(of.DequantiseColumns) > 0 {
-		for j, noisy := range m.DequantisedColumns() {
+		for j, noisy := range m.dequantisedColumns() {
 			if noisy {
 				row[j] = math.Floor(row[j])
 			}

@@ -10,8 +10,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// CodeDependentRows is the code of the note about rows that depend on their neighbours.
-const CodeDependentRows = "dependent_rows"
+// codeDependentRows is the code of the note about rows that depend on their neighbours.
+const codeDependentRows = "dependent_rows"
 
 // MeasuresBlocks reports whether data.block_rows or data.copies is still auto.
 func MeasuresBlocks(cfg *experiment.Config) bool {
@@ -64,7 +64,7 @@ func (ins inspector) dependenceNotes() []advice.Finding {
 	}
 	time := float64(b.CountDistinct()) / b.ESS
 	isTooShort := float64(b.Length) < minTimesInBlock*time && time >= minTime && m.Config.Data.TestPath == "" && m.Test.N() > 0
-	note := advice.Warnf(CodeDependentRows, "rows depend on their neighbours, with an autocorrelation time of %.0f rows: the effective number of the %d training rows is %.0f; "+
+	note := advice.Warnf(codeDependentRows, "rows depend on their neighbours, with an autocorrelation time of %.0f rows: the effective number of the %d training rows is %.0f; "+
 		"splits hold out blocks of %d rows (data.block_rows), and errors are over blocks", time, m.Data.N(), b.ESS, b.Length)
 	if note = note.WarnIf(isTooShort); note.Level == advice.Warn {
 		note.Problem += "; these are not independent, so the test figures are withheld: use a longer series, or another one as data.test_path"

@@ -56,7 +56,7 @@ func (m *Model) whyNotHeldOut() string {
 // recorded returns the rows of a set and of a second one, which may be nil, as their file has them, each followed by its context. Missing
 // numbers are NaN.
 func (m *Model) recorded(d, second *datasets.Dataset) dependence.KeyedRows {
-	noisy, indicators := m.DequantisedColumns(), IndicatorColumns(d)
+	noisy, indicators := m.dequantisedColumns(), IndicatorColumns(d)
 	rows := dependence.KeyedRows{N: d.N(), Dim: d.Dim + m.Contexts().Dim()}
 	if second != nil {
 		rows.N += second.N()

@@ -7,7 +7,7 @@ import (
 
 // NetworkNotes returns what the user is told about the network and the first states of its chains before a training, wherever that runs.
 func NetworkNotes(m *Model) (notes []runlog.Note) {
-	if base := BaseNote(m); base != "" {
+	if base := baseNote(m); base != "" {
 		notes = append(notes, runlog.Note{Code: "base", Text: "model: " + base})
 	}
 	if scaling := m.inspect().describeStandardising(); scaling != "" {

@@ -274,8 +274,8 @@ func (m scalingOnly) sampleEnergies(l engine.Learner, x []float32, _ []float64) 
 
 func (scalingOnly) scalingNote() string { return "; the network sees (x - data_shift) * data_scale" }
 
-// BaseNote says what the model is if a user's network is only a part of a plain energy, or if it lies in a subspace; otherwise "".
-func BaseNote(m *Model) string {
+// baseNote says what the model is if a user's network is only a part of a plain energy, or if it lies in a subspace; otherwise "".
+func baseNote(m *Model) string {
 	note, constraints := addedBase(m), m.domain.Constraints()
 	if constraints == 0 {
 		return note

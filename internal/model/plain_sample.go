@@ -64,7 +64,7 @@ func (m plainRecipe) records(s *Samples) (names []string, record func(out []stri
 	if isNumbered(names) && (header == nil || !*header) {
 		names = nil // a header of numbers would be read as a row
 	}
-	whole, points := m.model.DequantisedColumns(), m.model.InUnits(s)
+	whole, points := m.model.dequantisedColumns(), m.model.InUnits(s)
 	return names, func(out []string, i int) []string {
 		point := slices.Clone(points[i*d.Dim : (i+1)*d.Dim])
 		for j := range point {

@@ -112,7 +112,7 @@ func (sm Sampler) sampleLadder(ctx context.Context, b *backend.Backend, w Snapsh
 		return nil, err
 	}
 	temper := sampling.TemperOptions{AdaptScans: o.Burn, Scans: o.Scans, Beyond: o.Beyond, Stop: o.Stop, Gap: o.Gap, Each: o.Each, Scan: o.Scan, Tune: sm.tunesRungs()}
-	temper = AllowMoreRungs(m, cfg, temper)
+	temper = allowMoreRungs(m, cfg, temper)
 	if c := o.continued; c != nil && c.Ladders.Continue(ctx, cfg, w.Theta) {
 		temper.Gap, temper.Scans, temper.Beyond = c.Gap, c.Scans, c.Beyond
 		temper = sampling.Continued(temper, c.Ladders, c.Inherits)
@@ -146,15 +146,15 @@ func InDataUnits(m *Model, o sampling.TemperOptions) sampling.TemperOptions {
 	return sampling.WithLogZOffset(o, LogZOffset(m))
 }
 
-// AllowMoreRungs returns options with which a short adaptive ladder from a mixture may grow.
-func AllowMoreRungs(m *Model, cfg engine.SamplerConfig, o sampling.TemperOptions) sampling.TemperOptions {
+// allowMoreRungs returns options with which a short adaptive ladder from a mixture may grow.
+func allowMoreRungs(m *Model, cfg engine.SamplerConfig, o sampling.TemperOptions) sampling.TemperOptions {
 	if ReferenceMixture(m) != nil && cfg.Tempering.Ladder == "adaptive" && cfg.Spec.Rungs < maxRungsFromMixture {
 		return sampling.AllowMoreRungs(o, maxRungsFromMixture)
 	}
 	return o
 }
 
-// LimitRungs returns the rungs up to which the experiment's ladder may grow in an evaluation, see [AllowMoreRungs].
+// LimitRungs returns the rungs up to which the experiment's ladder may grow in an evaluation, see [allowMoreRungs].
 func LimitRungs(m *Model) int {
 	if t := m.Config.Tempering; ReferenceMixture(m) != nil && t.Ladder == "adaptive" {
 		return max(t.Rungs, maxRungsFromMixture)

@@ -143,7 +143,7 @@ func DecodePoints(t *columns.Transform, states []float32) []float64 {
 // rowsOfPoints converts points [n·dim] to rows like those of Data, with their noise, so that the two can be compared.
 func (tb Tabular) rowsOfPoints(points []float64) []float64 {
 	m := tb.model
-	out, noisy := slices.Clone(points), m.DequantisedColumns()
+	out, noisy := slices.Clone(points), m.dequantisedColumns()
 	indicators, noise := IndicatorColumns(m.Data), rng.New(m.Config.Seed, rng.Dequantise, 0, sampleRowNoise)
 	for row := range slices.Chunk(out, m.Data.Dim) {
 		for j := range row {

@@ -220,7 +220,7 @@ func (g *groupMesh) Pass(key engine.Key, array *tensors.Tensor, numbers []float3
 	}
 	mesh.inbox.put(key, passed{copied, numbers})
 	if g.timeline != nil {
-		g.timeline.Add(g.track, SpanSend, "copy "+blobName(key), start, map[string]any{"blob": key.String(), "to": other.self})
+		g.timeline.Add(g.track, spanSend, "copy "+blobName(key), start, map[string]any{"blob": key.String(), "to": other.self})
 	}
 	return nil
 }

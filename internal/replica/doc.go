@@ -6,7 +6,7 @@
 //
 //	err := replica.Main(ctx, replica.Options{
 //		URL: "nats://coordinator:4222", Token: token, ID: "3",
-//		BuildOffer: offers.ReplicatedOffer, Version: version, Log: slog.Default(),
+//		BuildOffer: offers.replicatedOffer, Version: version, Log: slog.Default(),
 //	})
 //	os.Exit(replica.ExitCode(err))
 //

@@ -86,9 +86,9 @@ func (l *lease) acquire(ctx, over context.Context) error {
 		case errors.Is(err, transport.ErrStale):
 			return errChanged
 		case errors.Is(err, transport.ErrVersion):
-			return fmt.Errorf("%w: %w", ErrIncompatible, err)
+			return fmt.Errorf("%w: %w", errIncompatible, err)
 		case errors.Is(err, transport.ErrFailed):
-			return fmt.Errorf("%w: %w", ErrTaken, err)
+			return fmt.Errorf("%w: %w", errTaken, err)
 		case runclock.Now().After(deadline):
 			return fmt.Errorf("%w: %w", ErrTemporary, err)
 		}

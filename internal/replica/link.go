@@ -230,7 +230,7 @@ func (l *link) lanes(peers int) int {
 // deliver gives a slice to the replicas of the process. Those that do not wait for it drop it with the others of its scan.
 func (l *link) deliver(b transport.Brought) error {
 	for _, member := range l.members {
-		if err := member.Arrived(b); err != nil {
+		if err := member.arrived(b); err != nil {
 			return err
 		}
 	}

@@ -84,7 +84,7 @@ func (w *worker) run(m *member, a *GroupAnswer, cmd Command) (thetas []byte, _ e
 		start := runclock.Now()
 		report, err := m.TrainStep()
 		if w.timeline != nil {
-			w.timeline.Add(m.group, SpanCommand, "step", runclock.SystemTime(start), map[string]any{"step": m.Step()})
+			w.timeline.Add(m.group, spanCommand, "step", runclock.SystemTime(start), map[string]any{"step": m.Step()})
 		}
 		if errors.As(err, new(*engine.NonFiniteError)) { // the rows of a truncated file are NaN
 			err = cmp.Or(w.verify(), err)
@@ -131,7 +131,7 @@ func (m *member) record(a *GroupAnswer, after time.Duration) {
 
 // resetPairs clears the statistics of the pairs, if there are chains.
 func (m *member) resetPairs() {
-	if c, ok := m.Member.(Chained); ok {
+	if c, ok := m.Member.(chained); ok {
 		c.ResetPairs()
 	}
 }
@@ -171,7 +171,7 @@ func (w *worker) surface(m *member) ([]byte, error) {
 // group must make the same calls.
 func (m *member) look(op Op, brought []byte) ([]byte, error) {
 	if op == Chains {
-		c, ok := m.Member.(Chained)
+		c, ok := m.Member.(chained)
 		if !ok {
 			return nil, errors.New("chains: the loss keeps none")
 		}
@@ -205,7 +205,7 @@ func (m *member) look(op Op, brought []byte) ([]byte, error) {
 
 // facts returns the state of the chains; nil without chains.
 func (m *member) facts() *Facts {
-	c, ok := m.Member.(Chained)
+	c, ok := m.Member.(chained)
 	if !ok || !m.Lead() {
 		return nil
 	}

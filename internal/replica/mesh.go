@@ -59,7 +59,7 @@ type Mesh struct {
 	waiting    stopwatch
 	counts     *meshCounts
 	status     *Status
-	timeline   *Timeline
+	timeline   *timeline
 	shared     *sharedMemory        // with replicas in other processes of this machine; nil if there is none
 	large      bool                 // the parameters are at least collective.Large; known when the trainers exist
 	link       atomic.Pointer[link] // nil until direct connections are tried
@@ -191,7 +191,7 @@ func (m *Mesh) listen(gate *transport.Gate) error {
 		if !slices.Contains(holders, m.self) || !slices.ContainsFunc(holders, func(id string) bool { return id != m.self }) {
 			continue
 		}
-		s, err := m.conn.Serve(m.subjects.Group(m.generation, group), transport.ServeOptions{Gate: gate, Handler: transport.Mux{}.Handle, Brought: m.Arrived})
+		s, err := m.conn.Serve(m.subjects.Group(m.generation, group), transport.ServeOptions{Gate: gate, Handler: transport.Mux{}.Handle, Brought: m.arrived})
 		if err != nil {
 			return err
 		}
@@ -315,8 +315,8 @@ func (m *Mesh) bring(key transport.Key, data []byte, others []string) {
 	m.conn.Bring(key, data, subjects...)
 }
 
-// Arrived accepts a blob, or a part of it, from another replica.
-func (m *Mesh) Arrived(b transport.Brought) error {
+// arrived accepts a blob, or a part of it, from another replica.
+func (m *Mesh) arrived(b transport.Brought) error {
 	if int64(b.Key.Shard) >= int64(len(m.holders)) || b.Key.Generation != m.generation {
 		return fmt.Errorf("%w: %v, want one of %d shards in generation %d", transport.ErrMalformed, b.Key, len(m.holders), m.generation)
 	}

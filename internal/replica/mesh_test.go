@@ -58,7 +58,7 @@ func sidesAt(t testing.TB, to transport.Options, holders []string, perGroup int)
 			t.Fatal(err)
 		}
 		s.mesh = newMesh(s.conn, s.blobs, place.Subjects, id, 1, holders, layout, &s.counts)
-		if _, err := s.conn.Serve(place.Subjects.Exchange(token), transport.ServeOptions{Gate: s.gate, Handler: s.blobs.Handle, Brought: s.mesh.Arrived}); err != nil {
+		if _, err := s.conn.Serve(place.Subjects.Exchange(token), transport.ServeOptions{Gate: s.gate, Handler: s.blobs.Handle, Brought: s.mesh.arrived}); err != nil {
 			t.Fatal(err)
 		}
 		if err := s.mesh.listen(s.gate); err != nil {
@@ -191,7 +191,7 @@ func TestMeshBringsSmallBlobs(t *testing.T) {
 	}
 	late := transport.Brought{Key: transport.Key{Kind: transport.KindTheta, Generation: 1, Scan: 4}, Bytes: 4, Data: []byte("late")}
 	for range 2 { // twice, in either way
-		if err := b.mesh.Arrived(late); err != nil {
+		if err := b.mesh.arrived(late); err != nil {
 			t.Error(err)
 		}
 	}
@@ -203,7 +203,7 @@ func TestMeshBringsSmallBlobs(t *testing.T) {
 		t.Errorf("%d blobs wait after the release, want none", n)
 	}
 	late.Key.Shard = 3
-	if err := b.mesh.Arrived(late); !errors.Is(err, transport.ErrMalformed) {
+	if err := b.mesh.arrived(late); !errors.Is(err, transport.ErrMalformed) {
 		t.Errorf("a blob of a shard that nobody has: %v", err)
 	}
 }
@@ -219,7 +219,7 @@ func TestMeshPutsPartsTogether(t *testing.T) {
 			t.Errorf("there without the part at %d", at)
 		default:
 		}
-		if err := m.Arrived(transport.Brought{Key: key, Bytes: 10, At: uint64(at), Data: []byte("parameters")[at:min(10, at+4)]}); err != nil {
+		if err := m.arrived(transport.Brought{Key: key, Bytes: 10, At: uint64(at), Data: []byte("parameters")[at:min(10, at+4)]}); err != nil {
 			t.Error(err)
 		}
 	}
@@ -232,7 +232,7 @@ func TestMeshPutsPartsTogether(t *testing.T) {
 		bytes uint64
 		want  error
 	}{{10, nil}, {11, transport.ErrMalformed}} {
-		if err := m.Arrived(transport.Brought{Key: key, Bytes: part.bytes, Data: []byte("para")}); !errors.Is(err, part.want) {
+		if err := m.arrived(transport.Brought{Key: key, Bytes: part.bytes, Data: []byte("para")}); !errors.Is(err, part.want) {
 			t.Errorf("a part of %d bytes: %v, want %v", part.bytes, err, part.want)
 		}
 	}

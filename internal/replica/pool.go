@@ -60,14 +60,14 @@ const (
 // Pool works for one experiment after another, as the coordinators say. It returns nil when the only experiment is done or cancelled, and with Once
 // after the first. Otherwise the error says why it ends: [ErrPreempted] if ctx ended or people asked it to leave, [ErrTemporary] if no coordinator
 // has answered for Patience, [ErrConfig] if they refuse the token or the request. If it works for only one experiment, it also ends with ErrConfig or
-// [ErrIncompatible] if it cannot work for it, and with [ErrEnded] if the experiment failed. If it works for any experiment, it skips those that it
+// [errIncompatible] if it cannot work for it, and with [errEnded] if the experiment failed. If it works for any experiment, it skips those that it
 // cannot work for, and tries them again after a minute.
 //
 // If it ends with an error of an experiment, it tells the coordinators, which show it as an event. It also tells them of a bad card, which
 // then gets no work for a while. If that card has failed at work, Pool ends, so that the process is started again; if it fails when it is
 // opened, the other cards of the process work without it, if there are any.
 //
-// It also ends with ErrIncompatible if its program is older than that of the working replicas, which would always refuse it.
+// It also ends with errIncompatible if its program is older than that of the working replicas, which would always refuse it.
 func Pool(ctx context.Context, o PoolOptions) error {
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
@@ -153,7 +153,7 @@ func (p *pool) work(ctx context.Context) error {
 			p.Log.Error("the other cards work without this one", "error", err)
 			p.sayWhy(ctx, err)
 			p.refuse(work.UID, err)
-		case errors.Is(err, ErrConfig), errors.Is(err, ErrIncompatible):
+		case errors.Is(err, ErrConfig), errors.Is(err, errIncompatible):
 			if p.Once || p.Experiment != "" {
 				return err
 			}
@@ -162,7 +162,7 @@ func (p *pool) work(ctx context.Context) error {
 			}
 			p.Log.Error("cannot work for an experiment, continues with others", "experiment", work.Experiment, "error", err)
 			p.refuse(work.UID, err)
-		case errors.Is(err, errStuck), errors.Is(err, ErrTaken): // other work would end the same way
+		case errors.Is(err, errStuck), errors.Is(err, errTaken): // other work would end the same way
 			return err
 		case !cut.IsZero() && runclock.Since(cut) >= p.Patience:
 			return err
@@ -213,7 +213,7 @@ type preparer interface {
 // replicas themselves.
 func (p *pool) sayWhy(ctx context.Context, why error) {
 	to, can := p.Coordinators.(preparer)
-	if !can || why == nil || p.given == "" || errors.Is(why, ErrPreempted) || errors.Is(why, ErrIncompatible) || errors.Is(why, errRevoked) {
+	if !can || why == nil || p.given == "" || errors.Is(why, ErrPreempted) || errors.Is(why, errIncompatible) || errors.Is(why, errRevoked) {
 		return
 	}
 	if c, is := to.(*api.Client); is {
@@ -277,7 +277,7 @@ func (p *pool) next(ctx context.Context) (api.Assignment, error) {
 		case has(err, api.Invalid):
 			return work, fmt.Errorf("%w: ask for work: %w", ErrConfig, err)
 		case !denied.IsZero() && runclock.Since(denied) > tokenPatience && has(err, api.Unauthorized, api.Forbidden):
-			return work, fmt.Errorf("%w: ask for work: %w", ErrRefused, err)
+			return work, fmt.Errorf("%w: ask for work: %w", errRefused, err)
 		case untrusted(err): // a new process reads the file of authorities again, which may have been replaced
 			return work, fmt.Errorf("%w: ask for work: %w: give --ca FILE with the authority of the coordinators; it is read at the start", ErrTemporary, err)
 		case runclock.Since(heard) > p.Patience:
@@ -338,7 +338,7 @@ func (p *pool) train(ctx context.Context, work api.Assignment) error {
 }
 
 // errRevoked ends a replica at work whose token has been revoked.
-var errRevoked = fmt.Errorf("%w at work", ErrRefused)
+var errRevoked = fmt.Errorf("%w at work", errRefused)
 
 // renewer renews the credential of a replica without requesting work. [*api.Client] implements it.
 type renewer interface {
@@ -382,7 +382,7 @@ func over(work api.Assignment) error {
 	case 143:
 		return fmt.Errorf("%w: %s", ErrPreempted, work.Reason)
 	}
-	return fmt.Errorf("%w: %s", ErrEnded, work.Reason)
+	return fmt.Errorf("%w: %s", errEnded, work.Reason)
 }
 
 // backendCache keeps a backend open for the next experiment that needs the same one. Only one goroutine may use it.

@@ -71,10 +71,10 @@ func TestPoolEndsByTheRules(t *testing.T) {
 		{name: "the only experiment is done", options: PoolOptions{Experiment: "a"}, answers: []answer{work("a"), done(0, "completed")}, mains: []error{nil}, worked: []string{"uid-a"}},
 		{name: "the only experiment was paused in between", options: PoolOptions{Experiment: "a"},
 			answers: []answer{work("a"), nothing, nothing, work("a"), done(0, "completed")}, mains: []error{nil, nil}, worked: []string{"uid-a", "uid-a"}},
-		{name: "the only experiment failed", options: PoolOptions{Experiment: "a"}, answers: []answer{work("a"), done(42, "a is failed: loss is NaN")}, mains: []error{nil}, worked: []string{"uid-a"}, want: ErrEnded, code: 42},
-		{name: "the only experiment is unknown", options: PoolOptions{Experiment: "a"}, answers: []answer{done(42, "not found")}, want: ErrEnded, code: 42},
+		{name: "the only experiment failed", options: PoolOptions{Experiment: "a"}, answers: []answer{work("a"), done(42, "a is failed: loss is NaN")}, mains: []error{nil}, worked: []string{"uid-a"}, want: errEnded, code: 42},
+		{name: "the only experiment is unknown", options: PoolOptions{Experiment: "a"}, answers: []answer{done(42, "not found")}, want: errEnded, code: 42},
 		{name: "the only experiment cannot be had here", options: PoolOptions{Experiment: "a"}, answers: []answer{work("a")}, mains: []error{ErrConfig}, worked: []string{"uid-a"}, want: ErrConfig, code: 42},
-		{name: "the only experiment has other devices", options: PoolOptions{Experiment: "a"}, answers: []answer{work("a")}, mains: []error{ErrIncompatible}, worked: []string{"uid-a"}, want: ErrIncompatible, code: 43},
+		{name: "the only experiment has other devices", options: PoolOptions{Experiment: "a"}, answers: []answer{work("a")}, mains: []error{errIncompatible}, worked: []string{"uid-a"}, want: errIncompatible, code: 43},
 		{name: "once", options: PoolOptions{Once: true}, answers: []answer{nothing, work("a")}, mains: []error{nil}, worked: []string{"uid-a"}},
 		{name: "once, but the coordinator was lost on the way", options: PoolOptions{Once: true}, answers: []answer{work("a")}, mains: []error{ErrTemporary, nil}, worked: []string{"uid-a", "uid-a"}},
 		{name: "SIGTERM at work", answers: []answer{work("a"), work("b")}, mains: []error{nil}, stop: time.Minute, want: ErrPreempted, code: 143, worked: []string{"uid-a", "uid-b"}, within: time.Minute},
@@ -159,7 +159,7 @@ func TestWorkComesWithItsCredentials(t *testing.T) {
 func TestUnboundReplicaGoesOnWithOthers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		asker := &script{answers: []answer{work("a"), work("b"), work("c"), done(143, "")}}
-		results := map[string]error{"uid-a": ErrConfig, "uid-b": ErrIncompatible}
+		results := map[string]error{"uid-a": ErrConfig, "uid-b": errIncompatible}
 		o := PoolOptions{Options: Options{ID: "7"}, Coordinators: asker}
 		o.main = func(_ context.Context, o Options) error { return results[o.Dial.User] }
 		if err := Pool(t.Context(), o); !errors.Is(err, ErrPreempted) {
@@ -180,7 +180,7 @@ func TestReplicaOfAnOlderVersionEnds(t *testing.T) {
 			asker := &script{answers: []answer{work("a"), done(143, "")}}
 			o := PoolOptions{Options: Options{ID: "7", Version: version}, Coordinators: asker}
 			o.main = func(context.Context, Options) error {
-				return fmt.Errorf("%w: %s", ErrIncompatible, OtherVersion("7", version, "v1.3.0"))
+				return fmt.Errorf("%w: %s", errIncompatible, OtherVersion("7", version, "v1.3.0"))
 			}
 			err := Pool(t.Context(), o)
 			if got := ExitCode(err); got != code || code == 43 && !strings.Contains(err.Error(), "of version v1.3.0: install") {

@@ -119,7 +119,7 @@ func TestExitCodes(t *testing.T) {
 		err  error
 		want int
 	}{
-		{nil, 0}, {errors.New("any"), 1}, {fmt.Errorf("a: %w", ErrConfig), 42}, {ErrIncompatible, 43}, {ErrTemporary, 75}, {ErrPreempted, 143},
+		{nil, 0}, {errors.New("any"), 1}, {fmt.Errorf("a: %w", ErrConfig), 42}, {errIncompatible, 43}, {ErrTemporary, 75}, {ErrPreempted, 143},
 	} {
 		if got := ExitCode(tc.err); got != tc.want {
 			t.Errorf("%v: %d, want %d", tc.err, got, tc.want)

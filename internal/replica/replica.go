@@ -22,7 +22,7 @@ import (
 // Member and Chained are the trainers of [engine.Member] and [engine.Chained].
 type (
 	Member  = engine.Member
-	Chained = engine.Chained
+	chained = engine.Chained
 )
 
 // Experiment has the parts of an experiment that a replica needs.
@@ -106,12 +106,12 @@ type Options struct {
 // The errors with which a replica ends; nil means that the training is done.
 var (
 	ErrConfig       = errors.New("the experiment cannot be had here")                // exit code 42: do not start it again
-	ErrIncompatible = errors.New("another program, device or data than the others'") // 43
+	errIncompatible = errors.New("another program, device or data than the others'") // 43
 	ErrTemporary    = errors.New("the coordinator cannot be reached")                // 75: start it again
 	ErrPreempted    = errors.New("asked to end")                                     // 143
-	ErrEnded        = errors.New("there is nothing more to do")                      // 42: the only experiment failed
-	ErrTaken        = errors.New("another replica has this id")                      // 42
-	ErrRefused      = error(refusal{})                                               // 42, an ErrConfig
+	errEnded        = errors.New("there is nothing more to do")                      // 42: the only experiment failed
+	errTaken        = errors.New("another replica has this id")                      // 42
+	errRefused      = error(refusal{})                                               // 42, an ErrConfig
 	errNoServer     = errors.New("no message server can be reached")                 // an ErrTemporary, with its URL
 	errLeaseLost    = errors.New("the lease is lost")                                // it registers again
 	errChanged      = errors.New("the settings of the experiment have changed")      // it builds the experiment again
@@ -120,7 +120,7 @@ var (
 	errBadCard      = errors.New("only a new process helps")                         // 75, with a [*backend.CardError]
 )
 
-// refusal is the type of ErrRefused.
+// refusal is the type of errRefused.
 type refusal struct{}
 
 func (refusal) Error() string        { return "the token is refused" }
@@ -131,7 +131,7 @@ func ExitCode(err error) int {
 	for _, c := range []struct {
 		err  error
 		code int
-	}{{ErrConfig, 42}, {ErrEnded, 42}, {ErrTaken, 42}, {ErrRefused, 42}, {ErrIncompatible, 43}, {ErrTemporary, 75}, {errBadCard, 75}, {ErrPreempted, 143}} {
+	}{{ErrConfig, 42}, {errEnded, 42}, {errTaken, 42}, {errRefused, 42}, {errIncompatible, 43}, {ErrTemporary, 75}, {errBadCard, 75}, {ErrPreempted, 143}} {
 		if errors.Is(err, c.err) {
 			return c.code
 		}
@@ -216,7 +216,7 @@ func runOffer(ctx context.Context, o Options) (err error) {
 	o.Status.waits("the message server")
 	conn, err := dialled(dial, to)
 	if errors.Is(err, transport.ErrUnauthorized) && to.Token != "" && ctx.Err() == nil {
-		return fmt.Errorf("%w, want that of the training: %w", ErrRefused, err)
+		return fmt.Errorf("%w, want that of the training: %w", errRefused, err)
 	}
 	if err != nil {
 		return failed(ErrTemporary, fmt.Errorf("%w: %w", errNoServer, err))
@@ -228,7 +228,7 @@ func runOffer(ctx context.Context, o Options) (err error) {
 		return failed(ErrTemporary, err)
 	}
 	if offer.Settings == 0 {
-		return fmt.Errorf("%w: the coordinator is too old for this replica: upgrade the coordinators first", ErrIncompatible)
+		return fmt.Errorf("%w: the coordinator is too old for this replica: upgrade the coordinators first", errIncompatible)
 	}
 	build := o.BuildOffer
 	if build == nil {
@@ -266,7 +266,7 @@ func runOffer(ctx context.Context, o Options) (err error) {
 	o.Status.watches(b.Compilations())
 	o.Log.Info("replica", "id", o.ID, "backend", b.Why())
 
-	trace, err := OpenTimeline(o.Trace, o.ID)
+	trace, err := openTimeline(o.Trace, o.ID)
 	if err != nil {
 		return failed(ErrConfig, err)
 	}

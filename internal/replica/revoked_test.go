@@ -32,7 +32,7 @@ func TestAReplicaAtWorkEndsWhenItsTokenIsRevoked(t *testing.T) {
 				return nil
 			}})
 			took := time.Since(began)
-			if ends && (!errors.Is(err, ErrRefused) || ExitCode(err) != 42 || took > 30*time.Second) || !ends && err != nil {
+			if ends && (!errors.Is(err, errRefused) || ExitCode(err) != 42 || took > 30*time.Second) || !ends && err != nil {
 				t.Errorf("renewals that fail with %s: %v after %v", code, err, took)
 			}
 		})

@@ -31,7 +31,7 @@ func (g *groupMesh) Continues(steps int) bool { return steps < g.lastStep }
 
 // Computes starts a span of the timeline, and returns the function that ends it.
 func (g *groupMesh) Computes(what string) (end func()) {
-	return g.timeline.Begin(g.track, SpanCompute, what)
+	return g.timeline.Begin(g.track, spanCompute, what)
 }
 
 // sent ends the sending of a blob that began at start. It lets the goroutines of the connections write it now: with one thread they would
@@ -44,7 +44,7 @@ func (g *groupMesh) sent(key engine.Key, bytes int, start time.Time) {
 // traceSend adds the sending of a blob, which began at start, to the timeline.
 func (g *groupMesh) traceSend(key engine.Key, bytes int, start time.Time) {
 	if g.timeline != nil {
-		g.timeline.Add(g.track, SpanSend, "send "+blobName(key), start, map[string]any{"blob": key.String(), "bytes": bytes})
+		g.timeline.Add(g.track, spanSend, "send "+blobName(key), start, map[string]any{"blob": key.String(), "bytes": bytes})
 	}
 }
 
@@ -108,7 +108,7 @@ func (g *groupMesh) waitsFor(key engine.Key) (end func()) {
 	stop := g.waiting.run(&g.counts.waited)
 	return func() {
 		if since, last := stop(); last && g.timeline != nil {
-			g.timeline.Add(g.track, SpanWait, "wait for "+blobName(key), since, map[string]any{"blob": key.String(), "from": g.holders[key.Shard]})
+			g.timeline.Add(g.track, spanWait, "wait for "+blobName(key), since, map[string]any{"blob": key.String(), "from": g.holders[key.Shard]})
 		}
 	}
 }

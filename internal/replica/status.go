@@ -244,5 +244,5 @@ func outdated(refusal error, version string) error {
 	if !found || !whole || !semver.IsValid(version) || !semver.IsValid(others) || semver.Compare(version, others) >= 0 {
 		return nil
 	}
-	return fmt.Errorf("%w: this replica is of version %s, those at work are of version %s: install that version here", ErrIncompatible, version, others)
+	return fmt.Errorf("%w: this replica is of version %s, those at work are of version %s: install that version here", errIncompatible, version, others)
 }

@@ -14,8 +14,8 @@ import (
 // https://ui.perfetto.dev opens. A replica is a process of the trace, and a group is a thread.
 //
 //	finish, err := replica.CreateTimeline("trace.json")
-//	t, err := replica.OpenTimeline("trace.json", "gpu0") // in each replica of this machine
-//	end := t.Begin(0, replica.SpanCompute, "gradient")
+//	t, err := replica.openTimeline("trace.json", "gpu0") // in each replica of this machine
+//	end := t.Begin(0, replica.spanCompute, "gradient")
 //	end()
 //	err = errors.Join(t.Close(), finish())
 //
@@ -23,14 +23,14 @@ import (
 
 // The categories of spans.
 const (
-	SpanCommand = "command" // of the coordinator, or a step of it
-	SpanCompute = "compute"
-	SpanSend    = "send"
-	SpanWait    = "wait"
+	spanCommand = "command" // of the coordinator, or a step of it
+	spanCompute = "compute"
+	spanSend    = "send"
+	spanWait    = "wait"
 )
 
-// MaxTimelineBytes is what one replica writes at most, which is enough for about 15,000 steps. Later events are dropped.
-const MaxTimelineBytes = 32 << 20
+// maxTimelineBytes is what one replica writes at most, which is enough for about 15,000 steps. Later events are dropped.
+const maxTimelineBytes = 32 << 20
 
 // flushAt is the number of buffered bytes from which they are written.
 const flushAt = 256 << 10
@@ -50,8 +50,8 @@ func CreateTimeline(path string) (finish func() error, err error) {
 	}, nil
 }
 
-// Timeline appends the events of one replica to a trace. It is safe for concurrent use. A nil Timeline records nothing.
-type Timeline struct {
+// timeline appends the events of one replica to a trace. It is safe for concurrent use. A nil Timeline records nothing.
+type timeline struct {
 	process uint32
 
 	mu      sync.Mutex
@@ -61,8 +61,8 @@ type Timeline struct {
 	err     error // the first one; a trace does not end a training
 }
 
-// OpenTimeline returns the timeline of a replica in a trace that [CreateTimeline] has started; nil if path is "".
-func OpenTimeline(path, replica string) (*Timeline, error) {
+// openTimeline returns the timeline of a replica in a trace that [CreateTimeline] has started; nil if path is "".
+func openTimeline(path, replica string) (*timeline, error) {
 	if path == "" {
 		return nil, nil
 	}
@@ -70,7 +70,7 @@ func OpenTimeline(path, replica string) (*Timeline, error) {
 	if err != nil {
 		return nil, fmt.Errorf("trace: %w", err)
 	}
-	t := &Timeline{process: crc32.ChecksumIEEE([]byte(replica))>>2 + 1, file: file}
+	t := &timeline{process: crc32.ChecksumIEEE([]byte(replica))>>2 + 1, file: file}
 	t.add(event{Name: "process_name", Phase: "M", Args: map[string]any{"name": "replica " + replica}})
 	return t, nil
 }
@@ -88,7 +88,7 @@ type event struct {
 }
 
 // Begin starts a span on a track, and returns the function that ends it. The spans of a track must be nested.
-func (t *Timeline) Begin(track int, category, name string) (end func()) {
+func (t *timeline) Begin(track int, category, name string) (end func()) {
 	if t == nil {
 		return func() {}
 	}
@@ -97,7 +97,7 @@ func (t *Timeline) Begin(track int, category, name string) (end func()) {
 }
 
 // Add records a span from start until now, with details that may be nil. Times are those of the machine's clock.
-func (t *Timeline) Add(track int, category, name string, start time.Time, details map[string]any) {
+func (t *timeline) Add(track int, category, name string, start time.Time, details map[string]any) {
 	if t == nil {
 		return
 	}
@@ -105,7 +105,7 @@ func (t *Timeline) Add(track int, category, name string, start time.Time, detail
 	t.add(event{Name: name, Category: category, Phase: "X", Time: from, Duration: time.Now().UnixMicro() - from, Thread: track, Args: details})
 }
 
-func (t *Timeline) add(e event) {
+func (t *timeline) add(e event) {
 	e.Process = t.process
 	line, err := json.Marshal(e)
 	t.mu.Lock()
@@ -113,7 +113,7 @@ func (t *Timeline) add(e event) {
 	if t.err == nil {
 		t.err = err
 	}
-	if t.err != nil || t.written+len(t.buffer)+len(line) > MaxTimelineBytes {
+	if t.err != nil || t.written+len(t.buffer)+len(line) > maxTimelineBytes {
 		return
 	}
 	t.buffer = append(append(t.buffer, line...), ",\n"...)
@@ -123,7 +123,7 @@ func (t *Timeline) add(e event) {
 }
 
 // Flush writes the buffered events.
-func (t *Timeline) Flush() {
+func (t *timeline) Flush() {
 	if t != nil {
 		t.mu.Lock()
 		defer t.mu.Unlock()
@@ -132,7 +132,7 @@ func (t *Timeline) Flush() {
 }
 
 // flush is Flush while mu is held.
-func (t *Timeline) flush() {
+func (t *timeline) flush() {
 	if t.err == nil && len(t.buffer) > 0 {
 		_, t.err = t.file.Write(t.buffer)
 	}
@@ -141,7 +141,7 @@ func (t *Timeline) flush() {
 }
 
 // Close writes the remaining events, and returns the first error of writing.
-func (t *Timeline) Close() error {
+func (t *timeline) Close() error {
 	if t == nil {
 		return nil
 	}

@@ -37,7 +37,7 @@ type worker struct {
 	step     atomic.Uint64 // for heartbeats
 	pace     atomic.Int64  // ns a step
 	status   *Status
-	timeline *Timeline // nil: none is recorded
+	timeline *timeline // nil: none is recorded
 	leave    func()    // called if the coordinator asks the replica to leave
 
 	mu       sync.Mutex
@@ -165,7 +165,7 @@ func (w *worker) arrived(b transport.Brought) error {
 	if mesh == nil {
 		return &transport.StaleError{Message: b.Key.Generation}
 	}
-	return mesh.Arrived(b)
+	return mesh.arrived(b)
 }
 
 // begin starts a command after the previous one, or returns it if it is already running.
@@ -228,7 +228,7 @@ func (w *worker) account(op Op, start time.Time) {
 	w.counts.elapsed.Add(int64(groups * now.Sub(start)))
 	w.ended, w.stepped = now, op == Run || w.stepped && op != Open
 	for _, m := range w.groups {
-		w.timeline.Add(m.group, SpanCommand, op.String(), runclock.SystemTime(start), nil)
+		w.timeline.Add(m.group, spanCommand, op.String(), runclock.SystemTime(start), nil)
 	}
 	w.timeline.Flush()
 }

@@ -155,9 +155,9 @@ func (f folder) writeCutFiles(cfg *experiment.Config, cut *checkpoint.Cut, param
 	return runlog.WriteRunInfo(f.dir, info)
 }
 
-// WriteParams writes the parameters of a model as safetensors, with the names of the model section. A [ModelFile] also has everything else
+// writeParams writes the parameters of a model as safetensors, with the names of the model section. A [ModelFile] also has everything else
 // that the energy depends on.
-func WriteParams(path string, params []checkpoint.Tensor, model string) error {
+func writeParams(path string, params []checkpoint.Tensor, model string) error {
 	return checkpoint.WriteSafetensors(path, params, map[string]string{"format": "kelvin", "model": model})
 }
 

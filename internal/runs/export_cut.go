@@ -50,7 +50,7 @@ func ReplaceCut(dir string, cut *checkpoint.Cut) error {
 		info.Finished = time.Time{}
 	}
 	if !same {
-		if err := WithdrawEvaluation(dir, fmt.Sprintf("the checkpoint of step %d was replaced", cut.Step)); err != nil {
+		if err := withdrawEvaluation(dir, fmt.Sprintf("the checkpoint of step %d was replaced", cut.Step)); err != nil {
 			return err
 		}
 	} else if cfg.Train.Patience > 0 && !info.Finished.IsZero() { // the files of the model have the weights that early stopping kept

@@ -45,7 +45,7 @@ func (f folder) writeBest(cfg *experiment.Config, params []checkpoint.Tensor) er
 		return err
 	}
 	best, _ := loop.Best()
-	return WriteParams(f.stepFile(bestFolder, best), params, cfg.Model.Kind)
+	return writeParams(f.stepFile(bestFolder, best), params, cfg.Model.Kind)
 }
 
 // forgetBest removes weights that are no longer needed. A run may continue from any of its cuts, and then needs the best weights up to that cut.

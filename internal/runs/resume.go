@@ -183,7 +183,7 @@ var trainingSections = []string{"accept", "train", "optimizer", "evaluate", "bac
 func (r *run) withdrawEvaluation(step int) error {
 	for _, c := range r.changed {
 		if section, _, _ := strings.Cut(c.Key, "."); !slices.Contains(trainingSections, section) || c.Key == "optimizer.ema" {
-			return WithdrawEvaluation(r.folder.dir, c.Key+" was changed")
+			return withdrawEvaluation(r.folder.dir, c.Key+" was changed")
 		}
 	}
 	return RewindEvaluation(r.folder.dir, step)

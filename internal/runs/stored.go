@@ -22,7 +22,7 @@ import (
 //		fmt.Println(outdated.Reason)
 //	}
 //
-// An evaluation names the step of its checkpoint. Whatever changes the model without changing that step calls [WithdrawEvaluation].
+// An evaluation names the step of its checkpoint. Whatever changes the model without changing that step calls [withdrawEvaluation].
 
 const (
 	// EvaluationFile is the evaluation in a run's folder.
@@ -122,8 +122,8 @@ func StoreEvaluation(dir string, ev *evaluate.Evaluation, w StoredWeights) error
 	return nil
 }
 
-// WithdrawEvaluation marks the evaluation of a run, if it has one, as outdated until the next [StoreEvaluation]. reason is a clause that says what changed.
-func WithdrawEvaluation(dir, reason string) error {
+// withdrawEvaluation marks the evaluation of a run, if it has one, as outdated until the next [StoreEvaluation]. reason is a clause that says what changed.
+func withdrawEvaluation(dir, reason string) error {
 	if _, err := os.Stat(filepath.Join(dir, EvaluationFile)); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}

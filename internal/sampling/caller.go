@@ -35,14 +35,14 @@ const (
 	CallerBackend = "python"
 )
 
-// ErrNoGraph says that something needs the operations of an energy that only the caller can evaluate.
-var ErrNoGraph = errors.New("the energy is evaluated in Python, and runs only with the kernel that Kelvin chooses: leave out the sampler's settings")
+// errNoGraph says that something needs the operations of an energy that only the caller can evaluate.
+var errNoGraph = errors.New("the energy is evaluated in Python, and runs only with the kernel that Kelvin chooses: leave out the sampler's settings")
 
-// CallerEnergy is a [models.Energy] without a graph. [CallerEnergy.Connect] gives its values.
-type CallerEnergy struct{ dim int }
+// callerEnergy is a [models.Energy] without a graph. [CallerEnergy.Connect] gives its values.
+type callerEnergy struct{ dim int }
 
-// ReadCallerEnergy reads a file with the JSON object {"dim": N}.
-func ReadCallerEnergy(path string) (*CallerEnergy, error) {
+// readCallerEnergy reads a file with the JSON object {"dim": N}.
+func readCallerEnergy(path string) (*callerEnergy, error) {
 	content, err := files.ReadText(path)
 	if err != nil {
 		return nil, err
@@ -53,27 +53,27 @@ func ReadCallerEnergy(path string) (*CallerEnergy, error) {
 	if err := json.Unmarshal(content, &file); err != nil || file.Dim < 1 || os.Getenv(CallerVariable) == "" {
 		return nil, errors.New("such a file stands for a Python function, and works only within kelvin.sample")
 	}
-	return &CallerEnergy{file.Dim}, nil
+	return &callerEnergy{file.Dim}, nil
 }
 
 // Dim is the number of coordinates of a state.
-func (e *CallerEnergy) Dim() int { return e.dim }
+func (e *callerEnergy) Dim() int { return e.dim }
 
 // Params returns nil: the caller has the weights.
-func (*CallerEnergy) Params() []models.Param { return nil }
+func (*callerEnergy) Params() []models.Param { return nil }
 
-// Energy panics with [ErrNoGraph], which compiling returns as an error.
-func (*CallerEnergy) Energy(*graph.Node, []*graph.Node) *graph.Node { panic(ErrNoGraph) }
+// Energy panics with [errNoGraph], which compiling returns as an error.
+func (*callerEnergy) Energy(*graph.Node, []*graph.Node) *graph.Node { panic(errNoGraph) }
 
-// CallerClient is a connection to the caller. It is safe for concurrent use; requests take turns.
-type CallerClient struct {
+// callerClient is a connection to the caller. It is safe for concurrent use; requests take turns.
+type callerClient struct {
 	dim  int
 	mu   sync.Mutex
 	conn net.Conn
 }
 
 // Connect connects to the port of [CallerVariable].
-func (e *CallerEnergy) Connect() (*CallerClient, error) {
+func (e *callerEnergy) Connect() (*callerClient, error) {
 	port, token, _ := strings.Cut(os.Getenv(CallerVariable), ":")
 	conn, err := net.Dial("tcp", net.JoinHostPort("127.0.0.1", port))
 	if err != nil {
@@ -83,21 +83,21 @@ func (e *CallerEnergy) Connect() (*CallerClient, error) {
 		conn.Close()
 		return nil, lost(err)
 	}
-	return &CallerClient{dim: e.dim, conn: conn}, nil
+	return &callerClient{dim: e.dim, conn: conn}, nil
 }
 
 // At returns E [n] and ∂E/∂x [n·dim] at x [n·dim]. It finishes a request even if ctx ends, so that the connection stays usable.
-func (c *CallerClient) At(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
+func (c *callerClient) At(ctx context.Context, x []float64) (energy, gradient []float64, err error) {
 	return c.ask(ctx, x, true)
 }
 
 // Values is At without the gradients.
-func (c *CallerClient) Values(ctx context.Context, x []float64) (energy []float64, err error) {
+func (c *callerClient) Values(ctx context.Context, x []float64) (energy []float64, err error) {
 	energy, _, err = c.ask(ctx, x, false)
 	return energy, err
 }
 
-func (c *CallerClient) ask(ctx context.Context, x []float64, gradients bool) (energy, gradient []float64, err error) {
+func (c *callerClient) ask(ctx context.Context, x []float64, gradients bool) (energy, gradient []float64, err error) {
 	n := len(x) / c.dim
 	numbers, energiesOnly := n, uint32(1)
 	if gradients {
@@ -121,7 +121,7 @@ func (c *CallerClient) ask(ctx context.Context, x []float64, gradients bool) (en
 }
 
 // Close ends the connection.
-func (c *CallerClient) Close() { c.conn.Close() }
+func (c *callerClient) Close() { c.conn.Close() }
 
 func lost(err error) error {
 	return fmt.Errorf("the Python process that evaluates the energy does not answer: %w; it must keep running, and reachable on 127.0.0.1", err)

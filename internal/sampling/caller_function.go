@@ -11,11 +11,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// FunctionBackend is what results name as the backend of a [CallerFunction].
-const FunctionBackend = "function"
+// functionBackend is what results name as the backend of a [CallerFunction].
+const functionBackend = "function"
 
-// ErrNoGradient says that something needs the gradient or the operations of a [CallerFunction].
-var ErrNoGradient = errors.New("a black box has no gradient, and can only be sampled with the kernel that Kelvin chooses: leave out the sampler's settings")
+// errNoGradient says that something needs the gradient or the operations of a [CallerFunction].
+var errNoGradient = errors.New("a black box has no gradient, and can only be sampled with the kernel that Kelvin chooses: leave out the sampler's settings")
 
 // CallerFunction is a [models.Energy] that is plain Go, without a graph or a gradient.
 type CallerFunction struct {
@@ -34,8 +34,8 @@ func (e *CallerFunction) Dim() int { return e.dim }
 // Params returns nil.
 func (*CallerFunction) Params() []models.Param { return nil }
 
-// Energy panics with [ErrNoGradient], which compiling returns as an error.
-func (*CallerFunction) Energy(*graph.Node, []*graph.Node) *graph.Node { panic(ErrNoGradient) }
+// Energy panics with [errNoGradient], which compiling returns as an error.
+func (*CallerFunction) Energy(*graph.Node, []*graph.Node) *graph.Node { panic(errNoGradient) }
 
 // Values returns E [n] at x [n·dim]. The function may change or keep its arguments and its result.
 func (e *CallerFunction) Values(ctx context.Context, x []float64) ([]float64, error) {

@@ -67,8 +67,8 @@ func DrawLadder(ctx context.Context, b *backend.Backend, cfg engine.SamplerConfi
 	return t, all, nil
 }
 
-// ChainMeans returns for each chain the mean of f over its states. Row i of x [n·dim] belongs to chain i mod chains.
-func ChainMeans[T float32 | float64](x []T, dim, chains int, f func(row []T) float64) []float64 {
+// chainMeans returns for each chain the mean of f over its states. Row i of x [n·dim] belongs to chain i mod chains.
+func chainMeans[T float32 | float64](x []T, dim, chains int, f func(row []T) float64) []float64 {
 	means, counts := make([]float64, chains), make([]float64, chains)
 	for i := range len(x) / dim {
 		means[i%chains] += f(x[i*dim : (i+1)*dim])

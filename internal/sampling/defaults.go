@@ -18,12 +18,12 @@ const (
 	minScans = 2500 // that are measured, also for few samples: the chains need them to show that they agree
 )
 
-// GapFor returns the scans between two samples of a chain, for so many samples and ladders.
-func GapFor(samples, chains int) int { return max(Gap, (minScans*chains+samples-1)/samples) }
+// gapFor returns the scans between two samples of a chain, for so many samples and ladders.
+func gapFor(samples, chains int) int { return max(Gap, (minScans*chains+samples-1)/samples) }
 
-// Kernel returns keys of the sampler section for real numbers on a ladder. Every rung learns its own scales, and in these units a few
+// kernel returns keys of the sampler section for real numbers on a ladder. Every rung learns its own scales, and in these units a few
 // leapfrog steps decorrelate a state.
-func Kernel() []string {
+func kernel() []string {
 	return []string{"kind=hmc", "steps=2", "step_size=0.1", "leapfrog_steps=3", "mass=adapt"}
 }
 

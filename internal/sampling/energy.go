@@ -532,7 +532,7 @@ func (s *EnergySamples) moments(dim, chains int) {
 			s.Variance[j] += math.Pow(x[i*dim+j]-s.Mean[j], 2)
 		}
 		s.Variance[j] /= float64(n)
-		_, s.StdErr[j] = MeanAndError(ChainMeans(x, dim, min(chains, n), func(row []float64) float64 { return row[j] }))
+		_, s.StdErr[j] = MeanAndError(chainMeans(x, dim, min(chains, n), func(row []float64) float64 { return row[j] }))
 	}
 }
 

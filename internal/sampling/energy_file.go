@@ -56,7 +56,7 @@ func ReadEnergy(path string, o EnergyFileOptions) (*FileEnergy, error) {
 		}
 		return out, nil
 	case CallerExtension:
-		if out.Energy, err = ReadCallerEnergy(path); err != nil {
+		if out.Energy, err = readCallerEnergy(path); err != nil {
 			return fail(err)
 		}
 		return out, nil

@@ -32,9 +32,9 @@ type evaluator struct {
 // graph does not suit a tape.
 func (o SampleOptions) hostEnergy(b *backend.Backend, e models.Energy) (*evaluator, error) {
 	if function, ok := e.(*CallerFunction); ok {
-		return &evaluator{values: function.Values, by: FunctionBackend, free: func() {}}, nil
+		return &evaluator{values: function.Values, by: functionBackend, free: func() {}}, nil
 	}
-	if remote, ok := e.(*CallerEnergy); ok {
+	if remote, ok := e.(*callerEnergy); ok {
 		client, err := remote.Connect()
 		if err != nil {
 			return nil, err

@@ -170,7 +170,7 @@ func EnergyHelper(ctx context.Context, b *backend.Backend, e models.Energy, o Sa
 
 // NeedsNoDevice reports whether [SampleEnergy] would compute on the host even if the backend auto had opened a GPU.
 func NeedsNoDevice(ctx context.Context, e models.Energy, o SampleOptions) bool {
-	if _, remote := e.(*CallerEnergy); remote || o.complete(e) != nil || !o.onHost(e) {
+	if _, remote := e.(*callerEnergy); remote || o.complete(e) != nil || !o.onHost(e) {
 		return false
 	}
 	b, err := backend.Open(ctx, backend.Config{Kind: backend.Go, Threads: 1}, backend.Options{NoInstall: true})

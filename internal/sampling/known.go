@@ -53,8 +53,8 @@ func comparisons(f models.Facts, x []float32, dim, chains int) (out []tempering.
 	}
 	for j := range dim {
 		away := func(row []float32) float64 { return float64(row[j]) - f.Mean[j] }
-		mean, meanErr := MeanAndError(ChainMeans(x, dim, chains, away))
-		variance, varianceErr := MeanAndError(ChainMeans(x, dim, chains, func(row []float32) float64 { return away(row) * away(row) }))
+		mean, meanErr := MeanAndError(chainMeans(x, dim, chains, away))
+		variance, varianceErr := MeanAndError(chainMeans(x, dim, chains, func(row []float32) float64 { return away(row) * away(row) }))
 		out = append(out, tempering.Comparison{Statistic: fmt.Sprintf("mean of x_%d", j), Value: f.Mean[j] + mean, Err: meanErr, Known: f.Mean[j]})
 		if varianceErr > 1e-6*f.Variance[j] { // otherwise all states have the same distance from the mean, like bits from ½, and there is nothing to compare
 			out = append(out, tempering.Comparison{Statistic: fmt.Sprintf("variance of x_%d", j), Value: variance, Err: varianceErr, Known: f.Variance[j]})

@@ -40,7 +40,7 @@ func (o SampleOptions) runPilot(ctx context.Context, b *backend.Backend, e model
 	}
 	defer host.free()
 	if host.at == nil {
-		return nil, ErrNoGradient
+		return nil, errNoGradient
 	}
 	p := posterior.Options{Seed: o.Seed, Names: o.names, Cost: host.cost, Threads: threadsOn(host.by), Searching: jobOf(ctx).Searching}
 	if stored, ok := readLadderState(jobOf(ctx).Checkpoint.peek()); ok {

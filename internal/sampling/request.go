@@ -87,7 +87,7 @@ func (r Request) Plan(e models.Energy) (o SampleOptions, err error) {
 		o.Gap, _, _ = r.Measured(chains, Gap, 0)
 		return o, o.Validate()
 	}
-	o.Gap, o.Scans, o.Beyond = r.Measured(chains, GapFor(r.Samples, chains), 0)
+	o.Gap, o.Scans, o.Beyond = r.Measured(chains, gapFor(r.Samples, chains), 0)
 	o.AddSlices = o.Sampler.Mass.Adapts() && !has(r.Sampler, "slices")
 	chosen := func(set string) bool { return !strings.HasPrefix(set, "chains=") && !strings.HasPrefix(set, "rungs=") }
 	if !discrete && !r.OnDevice && len(r.Sampler) == 0 && !slices.ContainsFunc(r.Tempering, chosen) {
@@ -123,7 +123,7 @@ func (r Request) automatic(o SampleOptions) *posterior.Options {
 // a ladder: every rung then learns its own, and in these units a few leapfrog steps decorrelate a state.
 func kernelKeys(keys []string, adaptive bool) []string {
 	if adaptive && !has(keys, "kind") {
-		return append(Kernel(), keys...)
+		return append(kernel(), keys...)
 	}
 	kind := "mala" // for discrete states the sampling replaces it
 	for _, set := range keys {

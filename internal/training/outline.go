@@ -67,7 +67,7 @@ func ReadOutline(yaml []byte, dir string) (*Outline, error) {
 	if l.YAML, err = experiment.MarshalStored(cfg); err != nil {
 		return nil, fmt.Errorf("experiment: %w", err)
 	}
-	if l.Rest, err = WithoutLadder(cfg); err != nil {
+	if l.Rest, err = withoutLadder(cfg); err != nil {
 		return nil, fmt.Errorf("experiment: %w", err)
 	}
 	return l, nil
@@ -79,8 +79,8 @@ func (l *Outline) Records(step int) bool { return progress.Recorded(l.Config, st
 // Camera returns the camera that takes the pictures for the leader of the training.
 func (l *Outline) Camera() *report.Camera { return report.CameraOf(l.Config) }
 
-// WithoutLadder returns an experiment without the keys that Reladder changes.
-func WithoutLadder(cfg *experiment.Config) ([]byte, error) {
+// withoutLadder returns an experiment without the keys that Reladder changes.
+func withoutLadder(cfg *experiment.Config) ([]byte, error) {
 	rest := cfg.Clone()
 	rest.Tempering.Rungs, rest.Tempering.Betas, rest.Tempering.Ladder = 0, nil, ""
 	text, err := experiment.Marshal(rest)

@@ -62,7 +62,7 @@ func TestAnOutlineDrawsNoToyRows(t *testing.T) {
 
 func TestRestOfAnExperimentIsWhatItsLadderLeaves(t *testing.T) {
 	rest := func(sets ...string) string {
-		text, err := WithoutLadder(modeltest.Parse(t, "go", modeltest.Small, sets...))
+		text, err := withoutLadder(modeltest.Parse(t, "go", modeltest.Small, sets...))
 		if err != nil {
 			t.Fatal(err)
 		}

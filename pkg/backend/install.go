@@ -32,7 +32,7 @@ type Fetch func(ctx context.Context, w Wheel) (body io.ReadCloser, size int64, e
 type InstallOptions struct {
 	Flavor   string    // cpu, cuda13 or cuda12
 	From     string    // a wheel on disk; empty: download
-	Dir      string    // the folder to install to; empty: InstallDir
+	Dir      string    // the folder to install to; empty: installDir
 	Progress io.Writer // bar or lines; nil: nowhere
 	Fetch    Fetch     // nil: the Python package index
 
@@ -66,7 +66,7 @@ func Install(ctx context.Context, o InstallOptions) (done Installed, err error) 
 	}
 	dir := o.Dir
 	if dir == "" {
-		if dir, err = InstallDir(); err != nil {
+		if dir, err = installDir(); err != nil {
 			return done, fmt.Errorf("install %s: %w", w, err)
 		}
 	}
@@ -134,7 +134,7 @@ func removeStale(dir string) {
 func download(ctx context.Context, o InstallOptions, w Wheel, dir string) (path string, err error) {
 	fetch := o.Fetch
 	if fetch == nil {
-		fetch = FetchWheel
+		fetch = fetchWheel
 	}
 	f, err := os.CreateTemp(dir, files.TempPrefix+"*.whl")
 	if err != nil {
@@ -180,7 +180,7 @@ func (e *fetchError) Unwrap() error { return e.err }
 
 func (e *fetchError) Error() string {
 	return fmt.Sprintf("download: %v; without a network here, or behind a mirror: `%s`, then `coordinator backend install %s --from %s`",
-		e.err, e.wheel.Download(), e.wheel.Flavor, e.wheel.File)
+		e.err, e.wheel.download(), e.wheel.Flavor, e.wheel.File)
 }
 
 // checkWheel checks the hash of a wheel on disk.
@@ -207,7 +207,7 @@ func compareHash(file string, w Wheel, n int64, sum []byte) error {
 	if n < w.Size {
 		hint = fmt.Sprintf(" (%d of %d bytes: cut off?)", n, w.Size)
 	}
-	return fmt.Errorf("%s: sha256 %s, want %s%s; get it again: `%s`", file, got, w.SHA256, hint, w.Download())
+	return fmt.Errorf("%s: sha256 %s, want %s%s; get it again: `%s`", file, got, w.SHA256, hint, w.download())
 }
 
 // unpack writes the plugin of a wheel to target. Errors call the wheel shown.
@@ -240,8 +240,8 @@ func unpack(ctx context.Context, progress io.Writer, wheel, shown string, w Whee
 // lookupTimeout is the timeout for the package index. Without it, a network that does not answer would delay a run that does not need the plugin.
 const lookupTimeout = 30 * time.Second
 
-// FetchWheel fetches a wheel from the Python package index. go-xla's installer looks the file up; it must be the pinned one.
-func FetchWheel(ctx context.Context, w Wheel) (io.ReadCloser, int64, error) {
+// fetchWheel fetches a wheel from the Python package index. go-xla's installer looks the file up; it must be the pinned one.
+func fetchWheel(ctx context.Context, w Wheel) (io.ReadCloser, int64, error) {
 	type answer struct {
 		info *installer.PipPackageInfo
 		err  error
@@ -339,8 +339,8 @@ type Wheel struct {
 // String returns the name and the version.
 func (w Wheel) String() string { return w.Name + " " + w.Version }
 
-// Download returns a command that downloads the wheel if this program cannot. The file can then be passed to Install as From.
-func (w Wheel) Download() string {
+// download returns a command that downloads the wheel if this program cannot. The file can then be passed to Install as From.
+func (w Wheel) download() string {
 	return fmt.Sprintf("pip download --no-deps %s==%s", w.Name, w.Version)
 }
 

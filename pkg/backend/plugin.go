@@ -32,8 +32,8 @@ type Plugin struct {
 	Size int64
 }
 
-// InstallDir returns the folder for plugins. It is that of go-xla, whose plugins for CUDA are found there too.
-func InstallDir() (string, error) {
+// installDir returns the folder for plugins. It is that of go-xla, whose plugins for CUDA are found there too.
+func installDir() (string, error) {
 	home, err := os.UserHomeDir()
 	if err != nil {
 		return "", fmt.Errorf("no folder to keep plugins in: %w (say one with --dir)", err)
@@ -53,7 +53,7 @@ func searchDirs() []string {
 		return dirs
 	}
 	var dirs []string
-	if dir, err := InstallDir(); err == nil {
+	if dir, err := installDir(); err == nil {
 		dirs = append(dirs, dir, filepath.Join(dir, "nvidia"))
 	}
 	const system = "/usr/local/lib/go-xla"

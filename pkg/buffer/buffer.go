@@ -11,7 +11,7 @@
 //		err = b.Commit(scan, plan, swept.Restarted)
 //	}
 //
-// There are two policies. [UniformPlan]: a column goes back to the slot it came from, so that each is one long chain
+// There are two policies. [uniformPlan]: a column goes back to the slot it came from, so that each is one long chain
 // (persistent contrastive divergence, Tieleman 2008; fresh starts as in Du and Mordatch 2019). [RingPlan]: rows are
 // copied out and written at a pointer, as TorchEBM 0.8.9 does it.
 package buffer
@@ -40,7 +40,7 @@ type Settings struct {
 	// Parts, if above 1, divides slots and rows into this number of equal ranges. The rows of a range only use slots of the same range, so
 	// that each range can be stored on another shard. Slots and Live must be multiples of it. It is not available for a ring.
 	Parts int
-	// Ring uses RingPlan instead of UniformPlan.
+	// Ring uses RingPlan instead of uniformPlan.
 	Ring bool
 	// Reinit is the share of the drawn columns that start afresh, in [0, 1]; with Ring, that get jitter.
 	Reinit float64
@@ -101,12 +101,12 @@ func (b *Buffer) Plan(scan uint64) Plan {
 		var plan Plan
 		for part := range s.Parts {
 			draws := rng.New(s.Seed, rng.Buffer, scan, s.Group*uint32(s.Parts)+uint32(part))
-			plan.add(UniformPlan(s.Slots/s.Parts, s.Live/s.Parts, s.Reinit, draws), part*s.Slots/s.Parts)
+			plan.add(uniformPlan(s.Slots/s.Parts, s.Live/s.Parts, s.Reinit, draws), part*s.Slots/s.Parts)
 		}
 		return plan
 	}
 	draws := rng.New(s.Seed, rng.Buffer, scan, s.Group)
-	offsets := RingOffsets(s.Slots, s.Live, draws.IntN)
+	offsets := ringOffsets(s.Slots, s.Live, draws.IntN)
 	var perm []int
 	if s.Reinit > 0 {
 		perm = draws.Perm(s.Live)
@@ -197,8 +197,8 @@ func (b *Buffer) checkPlan(plan Plan, restarted []bool) error {
 	return err
 }
 
-// Ages returns, for every slot, the scans since its column last started from the reference.
-func (b *Buffer) Ages() []uint64 {
+// ages returns, for every slot, the scans since its column last started from the reference.
+func (b *Buffer) ages() []uint64 {
 	out := make([]uint64, len(b.state.Start))
 	for slot, start := range b.state.Start {
 		out[slot] = b.state.Next - start

@@ -289,7 +289,7 @@ func TestAges(t *testing.T) {
 	commit(1, 2, 3, []bool{false, true}, nil)
 	commit(2, 0, 3, none, []bool{true, false})
 	commit(3, 1, 2, none, none)
-	if got, want := b.Ages(), []uint64{2, 4, 4, 3}; !slices.Equal(got, want) {
+	if got, want := b.ages(), []uint64{2, 4, 4, 3}; !slices.Equal(got, want) {
 		t.Errorf("ages %v, want %v", got, want)
 	}
 	if s := b.Snapshot(); s.Drawn != 7 || s.Refilled != 1 || s.Written != 8 {
@@ -456,7 +456,7 @@ func TestBufferStateMachine(t *testing.T) {
 				if !slices.Equal(s.Start, start) {
 					t.Fatalf("starts %v, want %v", s.Start, start)
 				}
-				for slot, age := range b.Ages() {
+				for slot, age := range b.ages() {
 					if age != s.Next-start[slot] {
 						t.Fatalf("slot %d: age %d at scan %d, started at %d", slot, age, s.Next, start[slot])
 					}

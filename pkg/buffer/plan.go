@@ -10,10 +10,10 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
-// UniformPlan draws live different columns of slots, with equal probability, and writes them back to the same slots. Rows are sorted by
+// uniformPlan draws live different columns of slots, with equal probability, and writes them back to the same slots. Rows are sorted by
 // slot; if slots == live, row j is slot j. Each row restarts independently with probability reinit, so that the share is right on average
 // even for few columns.
-func UniformPlan(slots, live int, reinit float64, draws *rng.Stream) Plan {
+func uniformPlan(slots, live int, reinit float64, draws *rng.Stream) Plan {
 	drawn := make([]bool, slots)
 	if live < slots {
 		// Floyd's algorithm needs one random number for each column, and no permutation of all slots.
@@ -50,8 +50,8 @@ func (p *Plan) add(o Plan, first int) {
 	p.Fresh, p.Jitter = append(p.Fresh, o.Fresh...), append(p.Jitter, o.Jitter...)
 }
 
-// RingOffsets draws the offsets that RingPlan needs for live rows; draw(n) is a uniform number in [0, n).
-func RingOffsets(slots, live int, draw func(n int) int) []int {
+// ringOffsets draws the offsets that RingPlan needs for live rows; draw(n) is a uniform number in [0, n).
+func ringOffsets(slots, live int, draw func(n int) int) []int {
 	n := slots // more rows than slots: any slot for each row
 	if live <= slots {
 		n = slots / live

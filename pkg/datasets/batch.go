@@ -46,8 +46,8 @@ func (b Batcher) Indices(step int) []int {
 	return out
 }
 
-// Epoch is the epoch that the first row of the batch of step belongs to, counted from 0.
-func (b Batcher) Epoch(step int) int { return step * b.batch / b.n }
+// epoch is the epoch that the first row of the batch of step belongs to, counted from 0.
+func (b Batcher) epoch(step int) int { return step * b.batch / b.n }
 
 // Steps is the number of steps that show every row at least the given number of times.
 func (b Batcher) Steps(epochs int) int { return (epochs*b.n + b.batch - 1) / b.batch }
@@ -85,7 +85,7 @@ func NewWeightedBatcher(weights []float64, batch int, seed uint64) *WeightedBatc
 // Indices returns the indices of the rows in the batch of a step, [batch]. They depend only on the step.
 func (b *WeightedBatcher) Indices(step int) []int {
 	out := make([]int, b.rows.batch)
-	order, upTo := b.dealing(b.rows.Epoch(step))
+	order, upTo := b.dealing(b.rows.epoch(step))
 	offset := rng.New(b.rows.seed, rng.Shuffle, uint64(step), 1).Float64()
 	at := 0
 	for i := range out {

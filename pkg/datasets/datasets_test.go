@@ -246,8 +246,8 @@ func TestBatcherStringsEpochsTogether(t *testing.T) {
 	if slices.Equal(b.Indices(0), NewBatcher(100, 30, 2).Indices(0)) {
 		t.Error("the order does not depend on the seed")
 	}
-	if b.Epoch(3) != 0 || b.Epoch(4) != 1 || b.Steps(3) != 10 || b.Steps(1) != 4 {
-		t.Errorf("epochs of steps 3 and 4: %d and %d; steps of 3 and 1 epochs: %d and %d", b.Epoch(3), b.Epoch(4), b.Steps(3), b.Steps(1))
+	if b.epoch(3) != 0 || b.epoch(4) != 1 || b.Steps(3) != 10 || b.Steps(1) != 4 {
+		t.Errorf("epochs of steps 3 and 4: %d and %d; steps of 3 and 1 epochs: %d and %d", b.epoch(3), b.epoch(4), b.Steps(3), b.Steps(1))
 	}
 }
 

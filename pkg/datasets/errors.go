@@ -152,7 +152,7 @@ func (f foreign) error(path string) error {
 
 // foreignFile returns an error that names the format if it is known but cannot be read; nil for all other files.
 func (f File) foreignFile() error {
-	if names := f.Archive(); names != nil {
+	if names := f.archive(); names != nil {
 		for _, known := range foreignArchives {
 			if slices.Contains(names, known.magic) {
 				return known.error(f.Path)
@@ -163,11 +163,11 @@ func (f File) foreignFile() error {
 	if len(f.Head) > 262 && string(f.Head[257:262]) == "ustar" {
 		return fmt.Errorf("%s: a tar archive, unpack its file", f.Path)
 	}
-	if f.Begins("\x80") && isCIFARPickle(f.Path) {
+	if f.begins("\x80") && isCIFARPickle(f.Path) {
 		return foreign{what: cifarPickles, way: cifarWay}.error(f.Path)
 	}
 	for _, known := range foreignFiles {
-		if f.Begins(known.magic) {
+		if f.begins(known.magic) {
 			return known.error(f.Path)
 		}
 	}

@@ -21,11 +21,11 @@ type File struct {
 	size int64
 }
 
-// Begins reports whether the file begins with a text.
-func (f File) Begins(magic string) bool { return bytes.HasPrefix(f.Head, []byte(magic)) }
+// begins reports whether the file begins with a text.
+func (f File) begins(magic string) bool { return bytes.HasPrefix(f.Head, []byte(magic)) }
 
-// Archive lists the files of a zip archive; nil for other files.
-func (f File) Archive() []string {
+// archive lists the files of a zip archive; nil for other files.
+func (f File) archive() []string {
 	if !f.isZip() {
 		return nil
 	}
@@ -40,24 +40,24 @@ func (f File) Archive() []string {
 	return names
 }
 
-func (f File) isZip() bool { return f.Begins("PK\x03\x04") || f.Begins("PK\x05\x06") }
+func (f File) isZip() bool { return f.begins("PK\x03\x04") || f.begins("PK\x05\x06") }
 
 func (f File) isNPZ() bool {
-	names := f.Archive()
+	names := f.archive()
 	return f.isZip() && (names == nil || slices.ContainsFunc(names, func(n string) bool { return strings.HasSuffix(n, ".npy") }))
 }
 
-func (f File) isTorch() bool { return isTorch(f.Archive()) }
+func (f File) isTorch() bool { return isTorch(f.archive()) }
 
 // isParquet reports whether the file has the mark of the format at its beginning and at its end. The beginning alone could be the name of a
 // table's column.
 func (f File) isParquet() bool {
 	var end [4]byte
-	if !f.Begins("PAR1") || f.file == nil {
+	if !f.begins("PAR1") || f.file == nil {
 		return false
 	}
 	_, err := f.file.ReadAt(end[:], f.size-4)
-	return err == nil && string(end[:]) == "PAR1" || f.Begins("PAR1\x15")
+	return err == nil && string(end[:]) == "PAR1" || f.begins("PAR1\x15")
 }
 
 func (f File) isIDX() bool {

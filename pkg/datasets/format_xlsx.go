@@ -36,7 +36,7 @@ const usualWorkbook = "xl/workbook.xml"
 
 // isWorkbook reports whether the file is an Excel workbook.
 func (f File) isWorkbook() bool {
-	names := f.Archive()
+	names := f.archive()
 	if slices.Contains(names, usualWorkbook) {
 		return true
 	}

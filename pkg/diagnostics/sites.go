@@ -123,17 +123,6 @@ func weightOf(weights []float64, i int) float64 {
 // correlation is f_ij(a, b) − f_i(a)·f_j(b) for the numbers k = (i, a) and l = (j, b), i < j.
 func (p *Pairs) correlation(k, l int) float64 { return p.Two[k][l] - p.One[k]*p.One[l] }
 
-// Correlations returns the pair correlations f_ij(a, b) − f_i(a)·f_j(b) of p and of model, over all i < j, a, b. Both must have the same space.
-func (p *Pairs) Correlations(model *Pairs) (own, others []float64) {
-	values := p.Space.Values
-	for k := range p.One {
-		for l := (k/values + 1) * values; l < len(p.One); l++ {
-			own, others = append(own, p.correlation(k, l)), append(others, model.correlation(k, l))
-		}
-	}
-	return own, others
-}
-
 // Agreement compares the pair correlations of two sets of rows.
 type Agreement struct {
 	Pearson float64 `json:"pearson"` // of the correlations f_ij(a, b) − f_i(a)·f_j(b) over all i < j, a, b (as adabmDCA reports it)
@@ -201,11 +190,6 @@ func TriplesAgreement(space states.Space, data []uint8, weights []float64, model
 		return 0, fmt.Errorf("diagnostics: triples of sites: %w", err)
 	}
 	return agreeOnTriples(space, data, weights, model, seed), nil
-}
-
-// AgreeOnTriples is [TriplesAgreement] for rows whose pairs are counted already: p has those of data, and with those of model.
-func (p *Pairs) AgreeOnTriples(with *Pairs, data []uint8, weights []float64, model []uint8, seed uint64) float64 {
-	return agreeOnTriples(p.Space, data, weights, model, seed)
 }
 
 func agreeOnTriples(space states.Space, data []uint8, weights []float64, model []uint8, seed uint64) float64 {

@@ -23,8 +23,8 @@ type Controller struct {
 	MaxSteps    int     `yaml:"max_steps"`     // attempts before giving up
 }
 
-// Norms are the names that Controller.Norm knows.
-func Norms() []string { return []string{"batch", "row"} }
+// norms are the names that Controller.Norm knows.
+func norms() []string { return []string{"batch", "row"} }
 
 // WithDefaults fills the fields that are zero: atol 1e-6, rtol 1e-3, norm batch, safety 0.9, min_factor 0.2, max_factor 10,
 // max_steps 10000.
@@ -60,8 +60,8 @@ func (c Controller) Validate() error {
 	const finite = math.MaxFloat64
 	want(c.Atol > 0 && c.Atol <= finite, "atol", c.Atol, "a positive number")
 	want(c.Rtol > 0 && c.Rtol <= finite, "rtol", c.Rtol, "a positive number")
-	if !slices.Contains(Norms(), c.Norm) {
-		errs = append(errs, fmt.Errorf("norm: %q, want one of %s", c.Norm, strings.Join(Norms(), ", ")))
+	if !slices.Contains(norms(), c.Norm) {
+		errs = append(errs, fmt.Errorf("norm: %q, want one of %s", c.Norm, strings.Join(norms(), ", ")))
 	}
 	want(c.Safety > 0 && c.Safety < 1, "safety", c.Safety, "a value in (0, 1)")
 	want(c.MinFactor > 0 && c.MinFactor < 1, "min_factor", c.MinFactor, "a value in (0, 1)")

@@ -8,13 +8,13 @@ import (
 
 // The functions below are used by the table of kinds. Each makes a loss from its section, which has its defaults filled in.
 
-// Penalties are the weights of the section's penalties.
-func (c Config) Penalties() Penalties {
+// penalties are the weights of the section's penalties.
+func (c Config) penalties() Penalties {
 	return Penalties{Energy: c.EnergyPenalty, Gradient: c.GradientPenalty}
 }
 
 func (c Config) makeContrastive() (Loss, error) {
-	return ContrastiveDivergence{c.Penalties()}, nil
+	return ContrastiveDivergence{c.penalties()}, nil
 }
 
 func (c Config) makeDenoisingCD() (Loss, error) {
@@ -29,7 +29,7 @@ func (c Config) makeDenoisingCD() (Loss, error) {
 }
 
 func (c Config) makeScoreMatching() (Loss, error) {
-	l := ScoreMatching{Penalties: c.Penalties()}
+	l := ScoreMatching{Penalties: c.penalties()}
 	if c.HessianMethod == "hutchinson" {
 		l.Probes, l.ProbeType, l.Quotient = *c.NProbes, c.ProbeType, c.Compat == "torchebm"
 	}
@@ -37,11 +37,11 @@ func (c Config) makeScoreMatching() (Loss, error) {
 }
 
 func (c Config) makeSliced() (Loss, error) {
-	return SlicedScoreMatching{Projections: *c.NProjections, ProjectionType: c.ProjectionType, VarianceReduced: *c.VarianceReduced, Penalties: c.Penalties()}, nil
+	return SlicedScoreMatching{Projections: *c.NProjections, ProjectionType: c.ProjectionType, VarianceReduced: *c.VarianceReduced, Penalties: c.penalties()}, nil
 }
 
 func (c Config) makeDenoising() (Loss, error) {
-	l := DenoisingScoreMatching{Weighted: c.Weighting == "sigma2", Penalties: c.Penalties()}
+	l := DenoisingScoreMatching{Weighted: c.Weighting == "sigma2", Penalties: c.penalties()}
 	if c.manyLevels() {
 		l.Levels, l.SigmaMin, l.SigmaMax = *c.Levels, *c.SigmaMin, *c.SigmaMax
 		return l, nil
@@ -53,7 +53,7 @@ func (c Config) makeDenoising() (Loss, error) {
 
 func (c Config) makeFlowMatching() (Loss, error) {
 	path, err := c.makePath()
-	return FlowMatching{Path: path, Negate: *c.NegateVelocity, Penalties: c.Penalties()}, err
+	return FlowMatching{Path: path, Negate: *c.NegateVelocity, Penalties: c.penalties()}, err
 }
 
 func (c Config) makePath() (Path, error) {
@@ -69,7 +69,7 @@ func (c Config) makePath() (Path, error) {
 func (c Config) makeEquilibrium() (Loss, error) {
 	path, err := c.makePath()
 	l := EquilibriumMatching{Path: path, Prediction: c.Prediction, EnergyType: c.EnergyType, LossWeight: c.LossWeight,
-		CT: c.CT, TimeInvariant: *c.TimeInvariant, Penalties: c.Penalties()}
+		CT: c.CT, TimeInvariant: *c.TimeInvariant, Penalties: c.penalties()}
 	if c.CTMultiplier != nil {
 		l.CTMultiplier = *c.CTMultiplier
 	}
@@ -89,7 +89,7 @@ func (c Config) makeEnergyMatching() (Loss, error) {
 	}
 	l := EnergyMatching{Path: path, Cutoff: *c.FlowWeightCutoff, EpsilonMax: *c.EpsilonMax, TauStar: *c.TauStar,
 		Steps: *c.NLangevinSteps, StepSize: *c.LangevinDT, NoiseFraction: *c.NoiseFraction, TrimFraction: *c.CDTrimFraction,
-		Clamp: *c.CDClamp, Penalties: c.Penalties()}
+		Clamp: *c.CDClamp, Penalties: c.penalties()}
 	if l.Sigma, err = c.Sigma.Build(); err != nil {
 		return nil, keyed("sigma", err)
 	}

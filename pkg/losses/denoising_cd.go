@@ -18,7 +18,7 @@ import (
 // The first term is denoising score matching (Vincent 2011). It only sees gradients, and so leaves the weights of separate modes wrong; the
 // last one, the gradient of the likelihood on every rung k, corrects them. It is left out of a step without negatives. The second term fits κ
 // for the swaps, with e held constant. See [denoisingCD.work] for a fourth term. All are computed along the axes of the network.
-// Only the last one sees the correction of a [spectral.Corrected] network, whose own loss is added.
+// Only the last one sees the correction of a [spectral.corrected] network, whose own loss is added.
 type denoisingCD struct {
 	weight, workWeight float64
 	jitter             float64 // share of the rows that are [jittered] for the fourth term, and left out of the first two

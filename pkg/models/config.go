@@ -67,7 +67,7 @@ type Config struct {
 	HeadDim         *int     `yaml:"head_dim,omitempty"`         // transformer: width before the head
 	HeadDepth       int      `yaml:"head_depth,omitempty"`       // transformer: blocks before the head
 	HeadNumHeads    *int     `yaml:"head_num_heads,omitempty"`   // transformer: their heads
-	PosEmbed        string   `yaml:"pos_embed,omitempty"`        // transformer: see PosEmbeds
+	PosEmbed        string   `yaml:"pos_embed,omitempty"`        // transformer: see posEmbeds
 	Conditioning    string   `yaml:"conditioning,omitempty"`     // time_mlp: see Conditionings
 	TimeScale       *float64 `yaml:"time_scale,omitempty"`       // transformer, time_mlp: multiplies the time
 	TimeFrequencies *int     `yaml:"time_frequencies,omitempty"` // transformer, time_mlp: width of its cosines and sines

@@ -183,7 +183,7 @@ func builtIn() []Kind {
 				dim, required("means", "first values of the centres m, one list of coordinates each"),
 				{Key: "logits", Doc: "first values of the logits a, one for each of means but the last", Default: "all 0: equal masses"},
 				option("std", "standard deviation of every Gaussian, not trained", 1.0),
-			}, within(Traits{New: func(c Config, _ Input) (Network, error) { return networkOr(NewMixture(c.Means, c.Logits, *c.Std)) }}, ofMeans)},
+			}, within(Traits{New: func(c Config, _ Input) (Network, error) { return networkOr(newMixture(c.Means, c.Logits, *c.Std)) }}, ofMeans)},
 		{"transformer", "A transformer for images (DiT): a field of state, time and label.", "head(blocks(patches(x), T(t) + Y(y)))",
 			torchEBM + "ConditionalTransformer2D and DiT; Peebles and Xie 2023", []KindParam{
 				dim, base, image,
@@ -197,7 +197,7 @@ func builtIn() []Kind {
 				{Key: "head_dim", Doc: "width of a token before the head", Default: "embed_dim"},
 				option("head_depth", "further blocks of that width", 0),
 				{Key: "head_num_heads", Doc: "heads of those blocks", Default: "num_heads"},
-				option("pos_embed", "how tokens know their place, one of "+strings.Join(PosEmbeds(), ", "), "sincos"),
+				option("pos_embed", "how tokens know their place, one of "+strings.Join(posEmbeds(), ", "), "sincos"),
 				timeScale, frequencies, classes, energy,
 			}, Traits{New: Config.makeTransformer, Field: true, Labels: true}},
 		{"time_mlp", "A perceptron that time and label steer: a field.", "head(blocks(x, T(t) + Y(y))), or a perceptron on [x, T(t) + Y(y)]",
@@ -240,9 +240,9 @@ func builtIn() []Kind {
 		{"rastrigin", "A bowl with a local minimum near every point of the integer grid.", "a·dim + Σ xᵢ² − a cos(2π xᵢ)", torchEBM + "RastriginModel", []KindParam{
 			dim, option("a", "height of the ripples, 0 or more", 10.0),
 		}, analytic(func(c Config, dim int) (Network, error) { return networkOr(NewRastrigin(dim, *c.A)) })},
-		{"himmelblau", "Four equal minima in the plane.", "(x₁² + x₂ − 11)² + (x₁ + x₂² − 7)²", torchEBM + "HimmelblauModel", []KindParam{dim}, within(analytic(func(_ Config, dim int) (Network, error) { return networkOr(NewHimmelblau(dim)) }), plane)},
-		{"booth", "A tilted Gaussian in the plane.", "(x₁ + 2x₂ − 7)² + (2x₁ + x₂ − 5)²", torchEBM + "BoothModel", []KindParam{dim}, within(analytic(func(_ Config, dim int) (Network, error) { return networkOr(NewBooth(dim)) }), plane)},
-		{"styblinski_tang", "Two wells a coordinate, one 28 units deeper.", "½ Σ xᵢ⁴ − 16xᵢ² + 5xᵢ", torchEBM + "StyblinskiTangModel", []KindParam{dim}, analytic(func(_ Config, dim int) (Network, error) { return networkOr(NewStyblinskiTang(dim)) })},
+		{"himmelblau", "Four equal minima in the plane.", "(x₁² + x₂ − 11)² + (x₁ + x₂² − 7)²", torchEBM + "HimmelblauModel", []KindParam{dim}, within(analytic(func(_ Config, dim int) (Network, error) { return networkOr(newHimmelblau(dim)) }), plane)},
+		{"booth", "A tilted Gaussian in the plane.", "(x₁ + 2x₂ − 7)² + (2x₁ + x₂ − 5)²", torchEBM + "BoothModel", []KindParam{dim}, within(analytic(func(_ Config, dim int) (Network, error) { return networkOr(newBooth(dim)) }), plane)},
+		{"styblinski_tang", "Two wells a coordinate, one 28 units deeper.", "½ Σ xᵢ⁴ − 16xᵢ² + 5xᵢ", torchEBM + "StyblinskiTangModel", []KindParam{dim}, analytic(func(_ Config, dim int) (Network, error) { return networkOr(newStyblinskiTang(dim)) })},
 		{"gaussian_mixture", "A normalised mixture of round Gaussians: log Z = 0 and every mode's mass is known.", "−log Σₖ wₖ N(x; meansₖ, stdsₖ² I)", "Kelvin", []KindParam{
 			dim, required("means", "centres, one list of coordinates each"),
 			{Key: "weights", Doc: "masses, positive; need not sum to 1", Default: "all equal"},

@@ -7,19 +7,19 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 )
 
-// Mixture is E(x) = −log Σₖ exp(aₖ − ½‖x − mₖ‖²/s²), round Gaussians of one fixed width whose logits a and means m are trained. The masses
+// mixture is E(x) = −log Σₖ exp(aₖ − ½‖x − mₖ‖²/s²), round Gaussians of one fixed width whose logits a and means m are trained. The masses
 // of the modes are softmax(a), so the logits show how a sampler affects the weights of separate modes. The last logit is 0 and not a
 // parameter, since only differences of logits matter.
-type Mixture struct {
+type mixture struct {
 	dim      int
 	means    [][]float64 // at the start, [K][dim]
 	logits   []float64   // at the start, [K−1]
 	variance float64     // s²
 }
 
-// NewMixture makes a mixture of K components of standard deviation std. means [K][dim] and logits [K−1] are the values
+// newMixture makes a mixture of K components of standard deviation std. means [K][dim] and logits [K−1] are the values
 // that training starts from; without logits, all components start with equal weights.
-func NewMixture(means [][]float64, logits []float64, std float64) (*Mixture, error) {
+func newMixture(means [][]float64, logits []float64, std float64) (*mixture, error) {
 	var f faults
 	dim := f.points("means", means)
 	if len(logits) > 0 && len(logits) != len(means)-1 {
@@ -34,7 +34,7 @@ func NewMixture(means [][]float64, logits []float64, std float64) (*Mixture, err
 	if err := f.err(); err != nil {
 		return nil, err
 	}
-	e := &Mixture{dim: dim, logits: slices.Clone(logits), variance: std * std}
+	e := &mixture{dim: dim, logits: slices.Clone(logits), variance: std * std}
 	if len(logits) == 0 {
 		e.logits = make([]float64, len(means)-1)
 	}
@@ -45,10 +45,10 @@ func NewMixture(means [][]float64, logits []float64, std float64) (*Mixture, err
 }
 
 // Dim is the number of coordinates of a state.
-func (e *Mixture) Dim() int { return e.dim }
+func (e *mixture) Dim() int { return e.dim }
 
 // Params lists the means [K, dim] and, of several components, the logits [K−1].
-func (e *Mixture) Params() []Param {
+func (e *mixture) Params() []Param {
 	params := []Param{{"means", []int{len(e.means), e.dim}, startAt(slices.Concat(e.means...))}}
 	if len(e.logits) > 0 {
 		params = append(params, Param{"logits", []int{len(e.logits)}, startAt(e.logits)})
@@ -62,7 +62,7 @@ func startAt(values []float64) Init {
 }
 
 // Energy builds E(x), [batch].
-func (e *Mixture) Energy(x *Node, weights []*Node) *Node {
+func (e *mixture) Energy(x *Node, weights []*Node) *Node {
 	analytic{"mixture", e.dim}.check(x)
 	checkWeights("mixture", e.Params(), weights)
 	means := ExpandAxes(weights[0], 0)                            // [1, K, dim]

@@ -67,7 +67,7 @@ func tailPenalty(excess *Node) *Node {
 
 func positivePart(x *Node) *Node { return Where(above(x), x, ZerosLike(x)) }
 
-// Tails implements [spectral.Corrected]. The loss is that of quantile regression (Koenker and Bassett 1978).
+// Tails implements [spectral.corrected]. The loss is that of quantile regression (Koenker and Bassett 1978).
 func (d *denoiser) Tails(at spectral.Input, weights []*Node) (penalty, loss *Node) {
 	if !d.corrected {
 		return nil, nil

@@ -32,8 +32,8 @@ type PythonEnergy struct{ python }
 // pythonNoisy is a [NoiseConditional] that was written in Python.
 type pythonNoisy struct{ python }
 
-// PythonField is a field that was written in Python.
-type PythonField struct {
+// pythonField is a field that was written in Python.
+type pythonField struct {
 	python
 	classes int
 }
@@ -67,7 +67,7 @@ func FromPython(m *imported.Model, dim, classes int) (Network, error) {
 		}
 		return &PythonEnergy{p}, nil
 	}
-	return &PythonField{p, classes}, nil
+	return &pythonField{p, classes}, nil
 }
 
 // newPython takes the shape of a state and the parameters from a file.
@@ -231,10 +231,10 @@ func (e *pythonNoisy) AtNoise(x, sigma *Node, weights []*Node) (energy, kappa *N
 }
 
 // Classes is the number of labels that the field knows.
-func (f *PythonField) Classes() int { return f.classes }
+func (f *pythonField) Classes() int { return f.classes }
 
 // Field builds f(x, t, y), [batch, dim].
-func (f *PythonField) Field(x, t, y *Node, weights []*Node) *Node {
+func (f *pythonField) Field(x, t, y *Node, weights []*Node) *Node {
 	analytic{f.model.Format, f.dim}.check(x)
 	checkWeights(f.model.Format, f.params, weights)
 	batch := x.Shape().Dimensions[0]

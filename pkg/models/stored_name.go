@@ -24,7 +24,7 @@ func StoredName(e Energy) string {
 		return "*models.Layers"
 	case *MLP:
 		return "*models.MLP"
-	case *Mixture:
+	case *mixture:
 		return "*models.Mixture"
 	case *Noisy:
 		return "*models.Noisy"

@@ -53,22 +53,22 @@ func (e *Ackley) Known() Facts {
 	return Facts{Minima: [][]float64{repeat(0, e.dim)}, MinEnergy: new(0.0)}
 }
 
-// Booth is E(x) = (x₁ + 2x₂ − 7)² + (2x₁ + x₂ − 5)² in the plane (TorchEBM's BoothModel): a Gaussian about (1, 3) with
+// booth is E(x) = (x₁ + 2x₂ − 7)² + (2x₁ + x₂ − 5)² in the plane (TorchEBM's BoothModel): a Gaussian about (1, 3) with
 // precision [[10, 8], [8, 10]].
-type Booth struct{ analytic }
+type booth struct{ analytic }
 
-// NewBooth makes the energy; dim must be 2.
-func NewBooth(dim int) (*Booth, error) {
+// newBooth makes the energy; dim must be 2.
+func newBooth(dim int) (*booth, error) {
 	if dim != 2 {
 		var f faults
 		f.add("dim", "%d, want 2", dim)
 		return nil, f.err()
 	}
-	return &Booth{analytic{"booth", 2}}, nil
+	return &booth{analytic{"booth", 2}}, nil
 }
 
 // Energy builds E(x), [batch].
-func (e *Booth) Energy(x *Node, _ []*Node) *Node {
+func (e *booth) Energy(x *Node, _ []*Node) *Node {
 	e.check(x)
 	x1, x2 := coordinate(x, 0), coordinate(x, 1)
 	return Add(
@@ -77,7 +77,7 @@ func (e *Booth) Energy(x *Node, _ []*Node) *Node {
 }
 
 // Known gives everything, in closed form.
-func (e *Booth) Known() Facts {
+func (e *booth) Known() Facts {
 	return Facts{
 		Minima: [][]float64{{1, 3}}, MinEnergy: new(0.0), Mean: []float64{1, 3}, Variance: []float64{10. / 36, 10. / 36},
 		LogZ: new(math.Log(math.Pi / 3)), Modes: [][]float64{{1, 3}}, Weights: []float64{1},
@@ -116,22 +116,22 @@ func (e *Harmonic) Known() Facts {
 	}
 }
 
-// Himmelblau is E(x) = (x₁² + x₂ − 11)² + (x₁ + x₂² − 7)², four equal minima in the plane (Himmelblau 1972; TorchEBM's
+// himmelblau is E(x) = (x₁² + x₂ − 11)² + (x₁ + x₂² − 7)², four equal minima in the plane (Himmelblau 1972; TorchEBM's
 // HimmelblauModel).
-type Himmelblau struct{ analytic }
+type himmelblau struct{ analytic }
 
-// NewHimmelblau makes the energy; dim must be 2.
-func NewHimmelblau(dim int) (*Himmelblau, error) {
+// newHimmelblau makes the energy; dim must be 2.
+func newHimmelblau(dim int) (*himmelblau, error) {
 	if dim != 2 {
 		var f faults
 		f.add("dim", "%d, want 2", dim)
 		return nil, f.err()
 	}
-	return &Himmelblau{analytic{"himmelblau", 2}}, nil
+	return &himmelblau{analytic{"himmelblau", 2}}, nil
 }
 
 // Energy builds E(x), [batch].
-func (e *Himmelblau) Energy(x *Node, _ []*Node) *Node {
+func (e *himmelblau) Energy(x *Node, _ []*Node) *Node {
 	e.check(x)
 	x1, x2 := coordinate(x, 0), coordinate(x, 1)
 	return Add(
@@ -140,7 +140,7 @@ func (e *Himmelblau) Energy(x *Node, _ []*Node) *Node {
 }
 
 // Known gives the minima (roots, to the last digit) and the distribution (quadrature in the plane; a test repeats it).
-func (e *Himmelblau) Known() Facts {
+func (e *himmelblau) Known() Facts {
 	minima := func() [][]float64 {
 		return [][]float64{
 			{3, 2},
@@ -247,21 +247,21 @@ func (e *Rosenbrock) Known() Facts {
 	return f
 }
 
-// StyblinskiTang is E(x) = ½ Σᵢ xᵢ⁴ − 16xᵢ² + 5xᵢ (Styblinski and Tang 1990; TorchEBM's StyblinskiTangModel): two wells a
+// styblinskiTang is E(x) = ½ Σᵢ xᵢ⁴ − 16xᵢ² + 5xᵢ (Styblinski and Tang 1990; TorchEBM's StyblinskiTangModel): two wells a
 // coordinate, one 28 units deeper than the other.
-type StyblinskiTang struct {
+type styblinskiTang struct {
 	analytic
 	facts Facts
 }
 
-// NewStyblinskiTang makes the energy.
-func NewStyblinskiTang(dim int) (*StyblinskiTang, error) {
+// newStyblinskiTang makes the energy.
+func newStyblinskiTang(dim int) (*styblinskiTang, error) {
 	var f faults
 	f.dim(dim, 1)
 	if err := f.err(); err != nil {
 		return nil, err
 	}
-	e := &StyblinskiTang{analytic: analytic{"styblinski_tang", dim}}
+	e := &styblinskiTang{analytic: analytic{"styblinski_tang", dim}}
 	var perCoordinate *marginal
 	if m, ok := integrate(func(x float64) float64 { return (x*x*(x*x-16) + 5*x) / 2 }); ok {
 		perCoordinate = &m
@@ -271,7 +271,7 @@ func NewStyblinskiTang(dim int) (*StyblinskiTang, error) {
 }
 
 // Energy builds E(x), [batch].
-func (e *StyblinskiTang) Energy(x *Node, _ []*Node) *Node {
+func (e *styblinskiTang) Energy(x *Node, _ []*Node) *Node {
 	e.check(x)
 	square := Square(x)
 	terms := Add(Mul(square, AddScalar(square, -16)), MulScalar(x, 5))
@@ -279,4 +279,4 @@ func (e *StyblinskiTang) Energy(x *Node, _ []*Node) *Node {
 }
 
 // Known gives the minimum, mean, variance and log Z (quadrature).
-func (e *StyblinskiTang) Known() Facts { return e.facts.clone() }
+func (e *styblinskiTang) Known() Facts { return e.facts.clone() }

@@ -21,8 +21,8 @@ type TimeMLPConfig struct {
 	TimeScale    float64 // multiplies the time, see [TimestepEmbedder]
 }
 
-// Conditionings are the ways in which time and label enter a [TimeConditionedMLP]: by blocks of adaLN-Zero, or concatenated with the state.
-func Conditionings() []string { return []string{"adaln_zero", "concat"} }
+// conditionings are the ways in which time and label enter a [TimeConditionedMLP]: by blocks of adaLN-Zero, or concatenated with the state.
+func conditionings() []string { return []string{"adaln_zero", "concat"} }
 
 // TimeConditionedMLP is a [Field] on plain vectors, conditioned on a time and a label. With adaln_zero it is a stem, blocks
 // [AdaLNZeroMLPBlock] and a head that starts at 0; with concat a perceptron on [x, c]. Parameters have TorchEBM's names.
@@ -54,7 +54,7 @@ func NewTimeConditionedMLP(dim int, config TimeMLPConfig) (*TimeConditionedMLP, 
 			f.add("cond_dim", "0 with %d labels, want at least 1", config.NumClasses)
 		}
 	default:
-		f.add("conditioning", "%q, want one of %s", config.Conditioning, strings.Join(Conditionings(), ", "))
+		f.add("conditioning", "%q, want one of %s", config.Conditioning, strings.Join(conditionings(), ", "))
 	}
 	if config.Activation == "" {
 		config.Activation = "gelu"

@@ -24,14 +24,14 @@ type TransformerConfig struct {
 	HeadDim      int     // width of the blocks before the head; 0: as EmbedDim
 	HeadDepth    int     // number of those blocks
 	HeadNumHeads int     // 0: as NumHeads
-	PosEmbed     string  // one of PosEmbeds
+	PosEmbed     string  // one of posEmbeds
 	NumClasses   int     // DiT: labels; 0 for none
 	Frequencies  int     // DiT: width of the cosines and sines of the time
 	TimeScale    float64 // DiT: multiplies the time, see [TimestepEmbedder]
 }
 
-// PosEmbeds are the ways to encode the positions of tokens: fixed sines and cosines, a table that is trained, or nothing.
-func PosEmbeds() []string { return []string{"sincos", "learnable", "none"} }
+// posEmbeds are the ways to encode the positions of tokens: fixed sines and cosines, a table that is trained, or nothing.
+func posEmbeds() []string { return []string{"sincos", "learnable", "none"} }
 
 // presets are the sizes of Peebles and Xie (2023): width, depth and heads by letter.
 var presets = map[string][3]int{"s": {384, 12, 6}, "b": {768, 12, 12}, "l": {1024, 24, 16}, "xl": {1152, 28, 16}}
@@ -95,8 +95,8 @@ func (c TransformerConfig) Validate() error {
 		f.heads("head_num_heads", c.HeadNumHeads, "head_dim", c.HeadDim)
 	}
 	f.ratio("mlp_ratio", c.MLPRatio, min(c.EmbedDim, c.HeadDim))
-	if !slices.Contains(PosEmbeds(), c.PosEmbed) {
-		f.add("pos_embed", "%q, want one of %s", c.PosEmbed, strings.Join(PosEmbeds(), ", "))
+	if !slices.Contains(posEmbeds(), c.PosEmbed) {
+		f.add("pos_embed", "%q, want one of %s", c.PosEmbed, strings.Join(posEmbeds(), ", "))
 	} else if c.PosEmbed == "sincos" && c.EmbedDim%4 != 0 {
 		f.add("pos_embed", "sincos with embed_dim %d, want a multiple of 4", c.EmbedDim)
 	}

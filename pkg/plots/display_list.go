@@ -27,7 +27,7 @@ func (f *Figure) Prepare(dark bool, ask func(list []byte) ([]byte, error)) (err 
 	}
 	var png []byte
 	if ask == nil || f.paper {
-		png, err = f.PNG(th)
+		png, err = f.png(th)
 	} else {
 		png, err = f.askPNG(th, ask)
 	}

@@ -21,7 +21,7 @@ func TestADisplayListGivesTheSameFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, f := range []*Figure{pairs, matrix} {
-		want, err := f.PNG(Dark)
+		want, err := f.png(Dark)
 		if err != nil {
 			t.Fatal(err)
 		}

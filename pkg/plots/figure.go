@@ -169,8 +169,8 @@ func (f *Figure) image(th Theme, dots int) image.Image {
 	return canvas.Image()
 }
 
-// PNG draws the figure as a PNG file.
-func (f *Figure) PNG(th Theme) ([]byte, error) {
+// png draws the figure as a png file.
+func (f *Figure) png(th Theme) ([]byte, error) {
 	data, err := encodePNG(f.Image(th))
 	if err != nil {
 		return nil, fmt.Errorf("plots: png: %w", err)
@@ -186,7 +186,7 @@ func (f *Figure) lightPNG() ([]byte, error) {
 		return f.light, nil
 	}
 	var err error
-	f.light, err = f.PNG(Light)
+	f.light, err = f.png(Light)
 	return f.light, err
 }
 
@@ -198,7 +198,7 @@ func (f *Figure) darkPNG() ([]byte, error) {
 	if prepared != nil {
 		return prepared, nil
 	}
-	return f.PNG(Dark)
+	return f.png(Dark)
 }
 
 // size returns the size of a vector file, and the scale of its content.
@@ -242,8 +242,8 @@ func (f *Figure) SVG(th Theme) ([]byte, error) {
 	return svg, nil
 }
 
-// PDF draws the figure as a PDF file of one page, with embedded fonts: text can be searched and copied.
-func (f *Figure) PDF(th Theme) ([]byte, error) {
+// pdf draws the figure as a pdf file of one page, with embedded fonts: text can be searched and copied.
+func (f *Figure) pdf(th Theme) ([]byte, error) {
 	width, height, scale := f.size()
 	canvas := newPDF(width, height, f.title)
 	canvas.Scale(scale, scale)
@@ -268,7 +268,7 @@ func (f *Figure) As(format string) ([]byte, error) {
 	case "svg":
 		return f.SVG(Light)
 	case "pdf":
-		return f.PDF(Light)
+		return f.pdf(Light)
 	}
 	return nil, fmt.Errorf("plots: format %q, want .png, .svg or .pdf", format)
 }

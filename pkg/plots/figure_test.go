@@ -37,7 +37,7 @@ func everyKind(t *testing.T) map[string]*Figure {
 	cosine.Name = "model"
 	f, err = Curves(CurvesOptions{Title: "training"}, Panel{Title: "loss", Series: []Series{steps(200, math.Sqrt)}}, Panel{Title: "mean energy (nats)", Series: []Series{cosine}})
 	add("curves", f, err)
-	for i, draw := range []func(Tempering) (*Figure, error){Tempering.LadderFigure, Tempering.BarrierFigure, Tempering.TripsFigure, Tempering.UpFigure, Tempering.EnergiesFigure, Tempering.IndexFigure} {
+	for i, draw := range []func(Tempering) (*Figure, error){Tempering.ladderFigure, Tempering.barrierFigure, Tempering.tripsFigure, Tempering.upFigure, Tempering.energiesFigure, Tempering.indexFigure} {
 		f, err = draw(tempered(6))
 		add(fmt.Sprint("tempering ", i), f, err)
 	}
@@ -55,7 +55,7 @@ func TestEveryFigureFitsAColumnOfAPaper(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			pdf, err := on.PDF(Light)
+			pdf, err := on.pdf(Light)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -66,7 +66,7 @@ func TestEveryFigureFitsAColumnOfAPaper(t *testing.T) {
 			if width, _ := strconv.ParseFloat(string(size[1]), 64); math.Abs(width-3.3*72) > 0.5 {
 				t.Errorf("%g points wide, want %g", width, 3.3*72)
 			}
-			if again, _ := on.PDF(Light); !bytes.Equal(pdf, again) {
+			if again, _ := on.pdf(Light); !bytes.Equal(pdf, again) {
 				t.Error("drawn again it has other bytes")
 			}
 			for _, theme := range []Theme{Light, Dark} {
@@ -113,7 +113,7 @@ func TestPDFsHaveLettersOfAllAlphabets(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	pdf, err := f.PDF(Light)
+	pdf, err := f.pdf(Light)
 	if err != nil || !bytes.Contains(pdf, []byte("/Identity-H")) || !bytes.Contains(pdf, []byte("/ToUnicode")) {
 		t.Errorf("the text is no Unicode: %v", err)
 	}

@@ -295,14 +295,14 @@ func TestCurvesTellAboutOutliers(t *testing.T) {
 	if strings.Contains(string(svg), "NaN") {
 		t.Error("a coordinate is NaN")
 	}
-	if _, err := f.PNG(Light); err != nil {
+	if _, err := f.png(Light); err != nil {
 		t.Error(err)
 	}
 	logX, err := Curves(CurvesOptions{LogX: true}, Panel{Title: "loss", Series: []Series{s}, Smooth: true})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := logX.PNG(Light); err != nil {
+	if _, err := logX.png(Light); err != nil {
 		t.Error(err)
 	}
 }
@@ -480,7 +480,7 @@ func TestReportIsOneFileThatNeedsNothing(t *testing.T) {
 	if err := FormingGIF(&anim, []Frame{{Grid: density(t, bump(20, 10))}}, FormingOptions{}); err != nil {
 		t.Fatal(err)
 	}
-	still, err := curves.PNG(Light)
+	still, err := curves.png(Light)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -86,12 +86,12 @@ func (t Tempering) placeName() string {
 
 func (t Tempering) pictures() []temperingPicture {
 	return []temperingPicture{
-		{"ladder", len(t.Rejections) > 0, t.LadderFigure, strings.ToUpper(t.placeName()[:1]) + t.placeName()[1:] + " of every rung and how often neighbours swap.", false},
-		{"barrier", len(t.GridBeta) > 0, t.BarrierFigure, "Where along the ladder swaps are lost. An ideal ladder cuts Λ(β) into equal shares.", false},
-		{"trips", len(t.Rounds) > 0, t.TripsFigure, "Round trips from the hottest rung to the target and back, measured and as the rejections allow.", false},
-		{"updown", len(t.Up) > 2, t.UpFigure, "Walkers on their way from the hottest rung. A straight line is ideal; a cliff is a bottleneck.", false},
-		{"energies", len(t.Histograms) > 0, t.EnergiesFigure, "Energies on every rung. Neighbours swap where their histograms overlap.", false},
-		{"index", len(t.Index) > 1, t.IndexFigure, "The rung of every walker, scan by scan.", true},
+		{"ladder", len(t.Rejections) > 0, t.ladderFigure, strings.ToUpper(t.placeName()[:1]) + t.placeName()[1:] + " of every rung and how often neighbours swap.", false},
+		{"barrier", len(t.GridBeta) > 0, t.barrierFigure, "Where along the ladder swaps are lost. An ideal ladder cuts Λ(β) into equal shares.", false},
+		{"trips", len(t.Rounds) > 0, t.tripsFigure, "Round trips from the hottest rung to the target and back, measured and as the rejections allow.", false},
+		{"updown", len(t.Up) > 2, t.upFigure, "Walkers on their way from the hottest rung. A straight line is ideal; a cliff is a bottleneck.", false},
+		{"energies", len(t.Histograms) > 0, t.energiesFigure, "Energies on every rung. Neighbours swap where their histograms overlap.", false},
+		{"index", len(t.Index) > 1, t.indexFigure, "The rung of every walker, scan by scan.", true},
 	}
 }
 

@@ -12,9 +12,9 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// BarrierFigure draws the local communication barrier λ(β), with the rungs on its axis, and below it Λ(β), which an ideal ladder divides
+// barrierFigure draws the local communication barrier λ(β), with the rungs on its axis, and below it Λ(β), which an ideal ladder divides
 // into equal shares. It needs Betas, GridBeta, GridLambda, GridBarrier and Barrier.
-func (t Tempering) BarrierFigure() (*Figure, error) {
+func (t Tempering) barrierFigure() (*Figure, error) {
 	errs := []error{checkLadder("betas", t.Betas), checkLadder("grid β", t.GridBeta), checkFinite("λ", t.GridLambda), checkFinite("Λ", t.GridBarrier)}
 	if n := len(t.GridBeta); len(t.GridLambda) != n || len(t.GridBarrier) != n {
 		errs = append(errs, fmt.Errorf("grid: %d β, %d λ and %d Λ, want as many of each", n, len(t.GridLambda), len(t.GridBarrier)))

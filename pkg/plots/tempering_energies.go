@@ -13,11 +13,11 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// EnergiesFigure draws the energy histogram of every rung, the hottest on top, with the overlap of neighbours between them if it is known.
+// energiesFigure draws the energy histogram of every rung, the hottest on top, with the overlap of neighbours between them if it is known.
 // It needs Histograms. The range of hot rungs is large: the axis is limited so that the colder half of the ladder stays readable, and rows
 // show the share outside. All histograms have the same height at their peaks, except for those that are wider than a third of the axis:
 // these are lower, in proportion to their width.
-func (t Tempering) EnergiesFigure() (*Figure, error) {
+func (t Tempering) energiesFigure() (*Figure, error) {
 	n := len(t.Histograms)
 	var errs []error
 	if n < 2 {

@@ -14,10 +14,10 @@ import (
 // maxWalkers is the largest number of walkers in IndexFigure.
 const maxWalkers = 16
 
-// IndexFigure draws the index process: the walker that came from rung 0 to the target most often as a line, and every
+// indexFigure draws the index process: the walker that came from rung 0 to the target most often as a line, and every
 // walker as a stripe in the colours of the rungs it was on. It needs Index, and also Betas if the walkers have not
 // visited all rungs.
-func (t Tempering) IndexFigure() (*Figure, error) {
+func (t Tempering) indexFigure() (*Figure, error) {
 	rungs, err := t.checkIndex()
 	if err != nil {
 		return nil, fmt.Errorf("plots: index: %w", err)

@@ -12,9 +12,9 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// LadderFigure draws β of every rung, the swap acceptance of every pair below it, and, if there are two ladders or more of
+// ladderFigure draws β of every rung, the swap acceptance of every pair below it, and, if there are two ladders or more of
 // a training or of rounds, how the rungs have moved. It needs Betas and Rejections.
-func (t Tempering) LadderFigure() (*Figure, error) {
+func (t Tempering) ladderFigure() (*Figure, error) {
 	errs := []error{checkLadder("betas", t.Betas), checkShares("rejections", t.Rejections, len(t.Betas)-1)}
 	rounds, err := ladders("rounds", t.Rounds)
 	training, trainErr := ladders("training", t.Training)

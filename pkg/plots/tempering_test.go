@@ -66,36 +66,36 @@ func TestTemperingPicturesSayWhatTheyShow(t *testing.T) {
 		draw   func(Tempering) (*Figure, error)
 		want   []string
 	}{
-		{"an even ladder", func(*Tempering) {}, Tempering.LadderFigure, []string{"Neighbours swap evenly: 60 % accepted", "bump · 6 rungs · the barrier asks for 6", ">0.008<", ">0.60<", "mean 0.60", "ladder of each round"}},
-		{"a pair that hardly swaps", func(t *Tempering) { t.Rejections[2] = 0.997 }, Tempering.LadderFigure, []string{"Swaps between rungs 2–3 are rare: 0.3 % accepted", ">0.00<"}},
-		{"uneven swaps", func(t *Tempering) { t.Rejections[0], t.Rejections[4] = 0.1, 0.8 }, Tempering.LadderFigure, []string{"Uneven swaps: 20 % at rungs 4–5, 90 % at rungs 0–1"}},
-		{"pairs not tried", func(t *Tempering) { t.Rejections = []float64{nan, 0.3, nan, nan, nan} }, Tempering.LadderFigure, []string{"70 % of the swaps between rungs 1–2 are accepted", ">–<"}},
-		{"a ladder that grew", func(t *Tempering) { t.Rounds[0].Betas = []float64{0, 0.1, 1} }, Tempering.LadderFigure, []string{"ladder of each round"}},
-		{"a barrier", func(*Tempering) {}, Tempering.BarrierFigure, []string{"Barrier Λ = 2.00, half of it below β = 0.25", "local barrier λ(β)"}},
-		{"a lower bound", func(t *Tempering) { t.LowerBound = true }, Tempering.BarrierFigure, []string{"Barrier Λ ≥ 2.00", "a lower bound: some pair rejected every swap"}},
+		{"an even ladder", func(*Tempering) {}, Tempering.ladderFigure, []string{"Neighbours swap evenly: 60 % accepted", "bump · 6 rungs · the barrier asks for 6", ">0.008<", ">0.60<", "mean 0.60", "ladder of each round"}},
+		{"a pair that hardly swaps", func(t *Tempering) { t.Rejections[2] = 0.997 }, Tempering.ladderFigure, []string{"Swaps between rungs 2–3 are rare: 0.3 % accepted", ">0.00<"}},
+		{"uneven swaps", func(t *Tempering) { t.Rejections[0], t.Rejections[4] = 0.1, 0.8 }, Tempering.ladderFigure, []string{"Uneven swaps: 20 % at rungs 4–5, 90 % at rungs 0–1"}},
+		{"pairs not tried", func(t *Tempering) { t.Rejections = []float64{nan, 0.3, nan, nan, nan} }, Tempering.ladderFigure, []string{"70 % of the swaps between rungs 1–2 are accepted", ">–<"}},
+		{"a ladder that grew", func(t *Tempering) { t.Rounds[0].Betas = []float64{0, 0.1, 1} }, Tempering.ladderFigure, []string{"ladder of each round"}},
+		{"a barrier", func(*Tempering) {}, Tempering.barrierFigure, []string{"Barrier Λ = 2.00, half of it below β = 0.25", "local barrier λ(β)"}},
+		{"a lower bound", func(t *Tempering) { t.LowerBound = true }, Tempering.barrierFigure, []string{"Barrier Λ ≥ 2.00", "a lower bound: some pair rejected every swap"}},
 		{"no barrier", func(t *Tempering) {
 			t.Barrier, t.GridLambda, t.GridBarrier = 0, make([]float64, 101), make([]float64, 101)
-		}, Tempering.BarrierFigure, []string{"Barrier Λ = 0.00<"}},
-		{"round trips", func(*Tempering) {}, Tempering.TripsFigure, []string{"Round trips at 90 % of the rate that swaps allow", "restarts of the target so far: 60", "predicted", "bound", "round 6 of 6"}},
-		{"too little exploration", func(t *Tempering) { t.Rounds[5].TripRate = 0.03 }, Tempering.TripsFigure, []string{"at 30 % of", "below half: exploration forgets too little"}},
-		{"a rate without a prediction", func(t *Tempering) { t.Rounds[5].Predicted = nan }, Tempering.TripsFigure, []string{"0.09 round trips per scan and ladder"}},
-		{"one short round", func(t *Tempering) { t.Rounds = t.Rounds[:1] }, Tempering.TripsFigure, []string{"No round was long enough for a round trip"}},
-		{"an even flow", func(*Tempering) {}, Tempering.UpFigure, []string{"without a bottleneck", "ideal"}},
-		{"a cliff", func(t *Tempering) { t.Up = []float64{1, 0.95, 0.9, 0.1, 0.05, 0} }, Tempering.UpFigure, []string{"A bottleneck between rungs 2 and 3: a drop of 0.80"}},
-		{"rungs out of reach", func(t *Tempering) { t.Up[3] = nan }, Tempering.UpFigure, []string{"No walker from either end has reached rung 3"}},
+		}, Tempering.barrierFigure, []string{"Barrier Λ = 0.00<"}},
+		{"round trips", func(*Tempering) {}, Tempering.tripsFigure, []string{"Round trips at 90 % of the rate that swaps allow", "restarts of the target so far: 60", "predicted", "bound", "round 6 of 6"}},
+		{"too little exploration", func(t *Tempering) { t.Rounds[5].TripRate = 0.03 }, Tempering.tripsFigure, []string{"at 30 % of", "below half: exploration forgets too little"}},
+		{"a rate without a prediction", func(t *Tempering) { t.Rounds[5].Predicted = nan }, Tempering.tripsFigure, []string{"0.09 round trips per scan and ladder"}},
+		{"one short round", func(t *Tempering) { t.Rounds = t.Rounds[:1] }, Tempering.tripsFigure, []string{"No round was long enough for a round trip"}},
+		{"an even flow", func(*Tempering) {}, Tempering.upFigure, []string{"without a bottleneck", "ideal"}},
+		{"a cliff", func(t *Tempering) { t.Up = []float64{1, 0.95, 0.9, 0.1, 0.05, 0} }, Tempering.upFigure, []string{"A bottleneck between rungs 2 and 3: a drop of 0.80"}},
+		{"rungs out of reach", func(t *Tempering) { t.Up[3] = nan }, Tempering.upFigure, []string{"No walker from either end has reached rung 3"}},
 		// Walker 0 comes 20 times; the others are on their way from no rung 0 yet when they first reach the target, and come 19 times.
-		{"walkers", func(*Tempering) {}, Tempering.IndexFigure, []string{"Walkers came from rung 0 to the target 115 times in 240 scans", "6 walkers · 6 rungs", "rung 5, the target"}},
-		{"walkers by every tenth scan", func(t *Tempering) { t.IndexStride = 10 }, Tempering.IndexFigure, []string{"in 2,391 scans", "every 10th scan"}},
+		{"walkers", func(*Tempering) {}, Tempering.indexFigure, []string{"Walkers came from rung 0 to the target 115 times in 240 scans", "6 walkers · 6 rungs", "rung 5, the target"}},
+		{"walkers by every tenth scan", func(t *Tempering) { t.IndexStride = 10 }, Tempering.indexFigure, []string{"in 2,391 scans", "every 10th scan"}},
 		{"a walker that stands still", func(t *Tempering) {
 			for _, row := range t.Index {
 				row[4] = 2
 			}
-		}, Tempering.IndexFigure, []string{"1 of 6 walkers stayed on one rung for more than 60 scans"}},
-		{"walkers that never cross", func(t *Tempering) { t.Index = t.Index[:4] }, Tempering.IndexFigure, []string{"No walker came from rung 0 to the target in 4 scans"}},
-		{"energies", func(*Tempering) {}, Tempering.EnergiesFigure, []string{"Energies of neighbours overlap, lowest on rungs 0 and 1: 0.70", "energy (nats)", ">0.216<", ">overlap<"}},
-		{"energies apart", func(t *Tempering) { t.Overlap[1], t.EnergyName = 0.02, "V" }, Tempering.EnergiesFigure, []string{"Energies of rungs 1 and 2 hardly overlap: 0.02", ">V<"}},
-		{"energies alone", func(t *Tempering) { t.Overlap, t.Betas = nil, nil }, Tempering.EnergiesFigure, []string{"Energies on every rung"}},
-		{"a hot rung that reaches far", func(t *Tempering) { t.Histograms[0].Hi = 3000 }, Tempering.EnergiesFigure, []string{"100 % beyond"}},
+		}, Tempering.indexFigure, []string{"1 of 6 walkers stayed on one rung for more than 60 scans"}},
+		{"walkers that never cross", func(t *Tempering) { t.Index = t.Index[:4] }, Tempering.indexFigure, []string{"No walker came from rung 0 to the target in 4 scans"}},
+		{"energies", func(*Tempering) {}, Tempering.energiesFigure, []string{"Energies of neighbours overlap, lowest on rungs 0 and 1: 0.70", "energy (nats)", ">0.216<", ">overlap<"}},
+		{"energies apart", func(t *Tempering) { t.Overlap[1], t.EnergyName = 0.02, "V" }, Tempering.energiesFigure, []string{"Energies of rungs 1 and 2 hardly overlap: 0.02", ">V<"}},
+		{"energies alone", func(t *Tempering) { t.Overlap, t.Betas = nil, nil }, Tempering.energiesFigure, []string{"Energies on every rung"}},
+		{"a hot rung that reaches far", func(t *Tempering) { t.Histograms[0].Hi = 3000 }, Tempering.energiesFigure, []string{"100 % beyond"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			data := tempered(6)
@@ -109,9 +109,9 @@ func TestTemperingPicturesSayWhatTheyShow(t *testing.T) {
 			}
 		})
 	}
-	f, err := mixes.LadderFigure()
+	f, err := mixes.ladderFigure()
 	first := svgOf(t, f, err)
-	f, err = tempered(6).LadderFigure()
+	f, err = tempered(6).ladderFigure()
 	if first != svgOf(t, f, err) {
 		t.Error("the same data gave two pictures")
 	}
@@ -211,33 +211,33 @@ func TestTemperingFaultsAreNamed(t *testing.T) {
 		draw   func(Tempering) (*Figure, error)
 		want   string
 	}{
-		{"no β", func(t *Tempering) { t.Betas = nil }, Tempering.LadderFigure, "ladder: betas: 0, want at least 2 rungs"},
-		{"falling β", func(t *Tempering) { t.Betas[2] = 0 }, Tempering.LadderFigure, "betas[2]: 0 after"},
-		{"negative β", func(t *Tempering) { t.Betas[0] = -1 }, Tempering.LadderFigure, "betas[0]: -1, want at least 0"},
-		{"no rejections", func(t *Tempering) { t.Rejections = nil }, Tempering.LadderFigure, "rejections: 0, want 5"},
-		{"no swap tried", func(t *Tempering) { t.Rejections = slices.Repeat([]float64{nan}, 5) }, Tempering.LadderFigure, "rejections: all NaN"},
-		{"rejection", func(t *Tempering) { t.Rejections[1] = 1.5 }, Tempering.LadderFigure, "rejections[1]: 1.5, want a share from 0 to 1"},
-		{"a round's ladder", func(t *Tempering) { t.Rounds[1].Betas = []float64{0, nan} }, Tempering.LadderFigure, "rounds[1].betas[1]: NaN"},
-		{"no grid", func(t *Tempering) { t.GridBeta = nil }, Tempering.BarrierFigure, "barrier: grid β: 0, want at least 2"},
-		{"λ", func(t *Tempering) { t.GridLambda[3] = -1 }, Tempering.BarrierFigure, "λ[3]: -1, want at least 0"},
-		{"Λ(β)", func(t *Tempering) { t.GridBarrier[3] = inf }, Tempering.BarrierFigure, "Λ[3]: +Inf"},
-		{"Λ(β) missing", func(t *Tempering) { t.GridBarrier = nil }, Tempering.BarrierFigure, "grid: 101 β, 101 λ and 0 Λ"},
-		{"Λ", func(t *Tempering) { t.Barrier = nan }, Tempering.BarrierFigure, "barrier: NaN, want a finite number"},
-		{"no rounds", func(t *Tempering) { t.Rounds = nil }, Tempering.TripsFigure, "trips: rounds: none"},
-		{"order of rounds", func(t *Tempering) { t.Rounds[2].Scan = 16 }, Tempering.TripsFigure, "rounds[2].scan: 16, want"},
-		{"rate", func(t *Tempering) { t.Rounds[2].TripRate = inf }, Tempering.TripsFigure, "rounds[2]: trip rate: +Inf"},
-		{"restarts", func(t *Tempering) { t.Rounds[2].Restarts = -1 }, Tempering.TripsFigure, "rounds[2]: restarts: -1"},
-		{"no walkers", func(t *Tempering) { t.Up = nil }, Tempering.UpFigure, "up: shares: 0, want 2"},
-		{"walkers of another ladder", func(t *Tempering) { t.Up = t.Up[:3] }, Tempering.UpFigure, "up: shares: 3, want one for each of 6 rungs"},
-		{"no index", func(t *Tempering) { t.Index = nil }, Tempering.IndexFigure, "index: 0 rows, want at least 2"},
-		{"ragged index", func(t *Tempering) { t.Index[3] = t.Index[3][:2] }, Tempering.IndexFigure, "index[3]: 2 walkers, want 6"},
-		{"rung", func(t *Tempering) { t.Index[3][1] = 6 }, Tempering.IndexFigure, "index[3][1]: rung 6, want one of 6"},
-		{"stride", func(t *Tempering) { t.IndexStride = -1 }, Tempering.IndexFigure, "index stride: -1"},
-		{"histograms", func(t *Tempering) { t.Histograms = t.Histograms[:3] }, Tempering.EnergiesFigure, "energies: histograms: 3, want one for each of 6 rungs"},
-		{"empty histogram", func(t *Tempering) { t.Histograms[1].Counts = nil }, Tempering.EnergiesFigure, "histograms[1]: counts: none"},
-		{"edges", func(t *Tempering) { t.Histograms[1].Lo = inf }, Tempering.EnergiesFigure, "histograms[1]: edges[0]: +Inf"},
-		{"counts", func(t *Tempering) { t.Histograms[1].Counts[2] = -1 }, Tempering.EnergiesFigure, "histograms[1]: counts[2]: -1"},
-		{"overlap", func(t *Tempering) { t.Overlap = t.Overlap[:2] }, Tempering.EnergiesFigure, "overlap: 2, want 5"},
+		{"no β", func(t *Tempering) { t.Betas = nil }, Tempering.ladderFigure, "ladder: betas: 0, want at least 2 rungs"},
+		{"falling β", func(t *Tempering) { t.Betas[2] = 0 }, Tempering.ladderFigure, "betas[2]: 0 after"},
+		{"negative β", func(t *Tempering) { t.Betas[0] = -1 }, Tempering.ladderFigure, "betas[0]: -1, want at least 0"},
+		{"no rejections", func(t *Tempering) { t.Rejections = nil }, Tempering.ladderFigure, "rejections: 0, want 5"},
+		{"no swap tried", func(t *Tempering) { t.Rejections = slices.Repeat([]float64{nan}, 5) }, Tempering.ladderFigure, "rejections: all NaN"},
+		{"rejection", func(t *Tempering) { t.Rejections[1] = 1.5 }, Tempering.ladderFigure, "rejections[1]: 1.5, want a share from 0 to 1"},
+		{"a round's ladder", func(t *Tempering) { t.Rounds[1].Betas = []float64{0, nan} }, Tempering.ladderFigure, "rounds[1].betas[1]: NaN"},
+		{"no grid", func(t *Tempering) { t.GridBeta = nil }, Tempering.barrierFigure, "barrier: grid β: 0, want at least 2"},
+		{"λ", func(t *Tempering) { t.GridLambda[3] = -1 }, Tempering.barrierFigure, "λ[3]: -1, want at least 0"},
+		{"Λ(β)", func(t *Tempering) { t.GridBarrier[3] = inf }, Tempering.barrierFigure, "Λ[3]: +Inf"},
+		{"Λ(β) missing", func(t *Tempering) { t.GridBarrier = nil }, Tempering.barrierFigure, "grid: 101 β, 101 λ and 0 Λ"},
+		{"Λ", func(t *Tempering) { t.Barrier = nan }, Tempering.barrierFigure, "barrier: NaN, want a finite number"},
+		{"no rounds", func(t *Tempering) { t.Rounds = nil }, Tempering.tripsFigure, "trips: rounds: none"},
+		{"order of rounds", func(t *Tempering) { t.Rounds[2].Scan = 16 }, Tempering.tripsFigure, "rounds[2].scan: 16, want"},
+		{"rate", func(t *Tempering) { t.Rounds[2].TripRate = inf }, Tempering.tripsFigure, "rounds[2]: trip rate: +Inf"},
+		{"restarts", func(t *Tempering) { t.Rounds[2].Restarts = -1 }, Tempering.tripsFigure, "rounds[2]: restarts: -1"},
+		{"no walkers", func(t *Tempering) { t.Up = nil }, Tempering.upFigure, "up: shares: 0, want 2"},
+		{"walkers of another ladder", func(t *Tempering) { t.Up = t.Up[:3] }, Tempering.upFigure, "up: shares: 3, want one for each of 6 rungs"},
+		{"no index", func(t *Tempering) { t.Index = nil }, Tempering.indexFigure, "index: 0 rows, want at least 2"},
+		{"ragged index", func(t *Tempering) { t.Index[3] = t.Index[3][:2] }, Tempering.indexFigure, "index[3]: 2 walkers, want 6"},
+		{"rung", func(t *Tempering) { t.Index[3][1] = 6 }, Tempering.indexFigure, "index[3][1]: rung 6, want one of 6"},
+		{"stride", func(t *Tempering) { t.IndexStride = -1 }, Tempering.indexFigure, "index stride: -1"},
+		{"histograms", func(t *Tempering) { t.Histograms = t.Histograms[:3] }, Tempering.energiesFigure, "energies: histograms: 3, want one for each of 6 rungs"},
+		{"empty histogram", func(t *Tempering) { t.Histograms[1].Counts = nil }, Tempering.energiesFigure, "histograms[1]: counts: none"},
+		{"edges", func(t *Tempering) { t.Histograms[1].Lo = inf }, Tempering.energiesFigure, "histograms[1]: edges[0]: +Inf"},
+		{"counts", func(t *Tempering) { t.Histograms[1].Counts[2] = -1 }, Tempering.energiesFigure, "histograms[1]: counts[2]: -1"},
+		{"overlap", func(t *Tempering) { t.Overlap = t.Overlap[:2] }, Tempering.energiesFigure, "overlap: 2, want 5"},
 		{"a section of them", func(t *Tempering) { t.Overlap, t.Barrier = t.Overlap[:2], nan }, func(t Tempering) (*Figure, error) { _, err := t.Section(); return nil, err }, "overlap: 2, want 5"},
 	} {
 		data := tempered(6)

@@ -12,9 +12,9 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// TripsFigure draws the rate of round trips of every round, measured and as the rejections allow, and the restarts of the
+// tripsFigure draws the rate of round trips of every round, measured and as the rejections allow, and the restarts of the
 // target so far. It needs Rounds.
-func (t Tempering) TripsFigure() (*Figure, error) {
+func (t Tempering) tripsFigure() (*Figure, error) {
 	errs := []error{checkRounds("rounds", t.Rounds)}
 	if len(t.Rounds) == 0 {
 		errs = append(errs, errors.New("rounds: none, want at least 1"))
@@ -124,9 +124,9 @@ func dashed(s Series, color color.Color) drawing {
 	}
 }
 
-// UpFigure draws, for every rung, the share of walkers that were on rung 0 last rather than on the target. An ideal ladder
+// upFigure draws, for every rung, the share of walkers that were on rung 0 last rather than on the target. An ideal ladder
 // gives a straight line from 1 to 0 (Katzgraber, Trebst, Huse and Troyer 2006); a steep step is a bottleneck. It needs Up.
-func (t Tempering) UpFigure() (*Figure, error) {
+func (t Tempering) upFigure() (*Figure, error) {
 	n := len(t.Up)
 	err := checkShares("shares", t.Up, max(n, 2))
 	if err == nil && len(t.Betas) > 0 && len(t.Betas) != n {

@@ -157,8 +157,8 @@ func (r *RunInfo) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// SetExtra sets an extra field.
-func (r *RunInfo) SetExtra(key string, value any) error {
+// setExtra sets an extra field.
+func (r *RunInfo) setExtra(key string, value any) error {
 	data, err := encode(value)
 	if err != nil {
 		return fmt.Errorf("runlog: %s: %s: %w", RunInfoFile, key, err)

@@ -305,7 +305,7 @@ func TestRunInfoSurvivesWritingAndReading(t *testing.T) {
 		Backend: "xla:cpu", Fingerprint: "avx512, 2 threads", Replicas: 1, Steps: 40, StepsWanted: 100, Seconds: 1.5,
 		Started: time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC),
 	}
-	if err := want.SetExtra("nll", map[string]float64{"value": 0.3}); err != nil {
+	if err := want.setExtra("nll", map[string]float64{"value": 0.3}); err != nil {
 		t.Fatal(err)
 	}
 	if err := WriteRunInfo(dir, want); err != nil {
@@ -332,10 +332,10 @@ func TestRunInfoSurvivesWritingAndReading(t *testing.T) {
 func TestRunInfoReportsFaults(t *testing.T) {
 	dir := t.TempDir()
 	var r RunInfo
-	if err := r.SetExtra("nll", math.NaN()); err == nil || !strings.Contains(err.Error(), "nll") {
+	if err := r.setExtra("nll", math.NaN()); err == nil || !strings.Contains(err.Error(), "nll") {
 		t.Error(err)
 	}
-	if err := r.SetExtra("seed", 1); err != nil {
+	if err := r.setExtra("seed", 1); err != nil {
 		t.Fatal(err)
 	}
 	if err := WriteRunInfo(dir, r); err == nil || !strings.Contains(err.Error(), `"seed"`) {

@@ -7,7 +7,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// Box is the interval [Lo, Hi] of every coordinate, finite and with Lo < Hi. [Path.Within] restricts distributions to it:
+// Box is the interval [Lo, Hi] of every coordinate, finite and with Lo < Hi. [Path.within] restricts distributions to it:
 // outside, the density is 0. Langevin.Clamp is different: it collects states on the bounds.
 type Box struct{ Lo, Hi float64 }
 
@@ -56,13 +56,13 @@ func (b Box) LogMass(q models.Gaussian) float64 {
 	return sum
 }
 
-// Within restricts all distributions of the path to a box, also that of the reference: outside, V and log π_β are −∞. If Z at β = 0 should
+// within restricts all distributions of the path to a box, also that of the reference: outside, V and log π_β are −∞. If Z at β = 0 should
 // be 1, LogRef must be normalised in the box, see Box.LogMass, and draws from the reference must be inside, see Box.Normal.
 //
 // MALA, HMC and RMHMC reject a proposal that ends outside, and do not report it as non-finite; a chain that starts outside
 // takes the first proposal inside. Langevin reflects its steps at the walls. Within a trajectory, and for gradients, the
 // energy outside is used as if there were no walls.
-func (p Path) Within(b Box) Path {
+func (p Path) within(b Box) Path {
 	free := p.V
 	return Path{LogRef: p.LogRef, box: &b, free: free, V: func(x *Node) *Node { return b.bar(x, free(x)) }}
 }

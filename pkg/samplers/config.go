@@ -80,7 +80,7 @@ type Config struct {
 	MaxSteps       *int                `yaml:"max_steps,omitempty"`       // the same
 	DiffusionForm  string              `yaml:"diffusion_form,omitempty"`  // flow, sde: see interpolants.DiffusionForms
 	DiffusionNorm  *float64            `yaml:"diffusion_norm,omitempty"`  // flow, sde
-	LastStep       string              `yaml:"last_step,omitempty"`       // flow, sde: one of LastSteps
+	LastStep       string              `yaml:"last_step,omitempty"`       // flow, sde: one of lastSteps
 	LastStepSize   *float64            `yaml:"last_step_size,omitempty"`  // flow, sde with a last step
 	Label          *int                `yaml:"label,omitempty"`           // flow: label of every sample; nil: the null label
 	GuidanceScale  *float64            `yaml:"guidance_scale,omitempty"`  // flow of samples with labels
@@ -92,11 +92,11 @@ type Config struct {
 // Integrators lists the values of Config.Integrator. Langevin dynamics and flows with mode sde support only those of integrators.SDENames.
 var Integrators = integrators.Names()
 
-// Metrics lists the values of Config.Metric.
-func Metrics() []string { return []string{"quadratic"} }
+// metrics lists the values of Config.Metric.
+func metrics() []string { return []string{"quadratic"} }
 
-// Compats lists the values of Config.Compat.
-func Compats() []string { return []string{"none", "torchebm"} }
+// compats lists the values of Config.Compat.
+func compats() []string { return []string{"none", "torchebm"} }
 
 // IsFlow reports whether the kind samples a field; the others sample an energy.
 func (c Config) IsFlow() bool { return c.traits().Flow }
@@ -193,7 +193,7 @@ func (c Config) Bounds() (box Box, ok bool) {
 // Confine restricts the path to the section's box, if there is one.
 func (c Config) Confine(p Path) Path {
 	if box, ok := c.Bounds(); ok {
-		return p.Within(box)
+		return p.within(box)
 	}
 	return p
 }
@@ -283,7 +283,7 @@ func (c Config) validateKernel(kind kinds.Description) (errs []error) {
 	check("mass", c.Mass.Adapts() || c.Mass.FollowsData() || !slices.ContainsFunc(c.Mass, func(m float64) bool { return !positive(m) }), c.Mass, "positive numbers")
 	check("slices", c.Slices >= 0, c.Slices, "0 or more")
 	check("independent", c.Independent >= 0 && c.Independent <= 16, c.Independent, "0 to 16")
-	check("metric", slices.Contains(Metrics(), c.Metric), fmt.Sprintf("%q", c.Metric), "one of "+strings.Join(Metrics(), ", "))
+	check("metric", slices.Contains(metrics(), c.Metric), fmt.Sprintf("%q", c.Metric), "one of "+strings.Join(metrics(), ", "))
 	check("solver_steps", c.SolverSteps >= 1, c.SolverSteps, "at least 1")
 	d := c.WithDefaults()
 	number := func(v *float64) float64 {

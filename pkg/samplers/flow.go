@@ -39,7 +39,7 @@ type Flow struct {
 	SampleEps    float64 // times stay at least this far from 0 and 1
 	SDE          bool
 	Diffusion    interpolants.Diffusion // of the SDE
-	LastStep     string                 // of the SDE: one of LastSteps
+	LastStep     string                 // of the SDE: one of lastSteps
 	LastStepSize float64                // time left for the last step; 0 without one
 	// TorchEBM has the time intervals of TorchEBM 0.8.9, and its reversal, which uses a time-dependent field in the wrong order. Its
 	// divisions are those of interpolants.TorchEBM, in Path.
@@ -51,9 +51,9 @@ type Flow struct {
 // Predictions lists the values of Flow.Prediction.
 func Predictions() []string { return []string{"velocity", "score", "noise"} }
 
-// LastSteps lists the values of Flow.LastStep: from t₁ = 1 − h to data by x + h(v + D s), by x + hv, by the mean of the data
+// lastSteps lists the values of Flow.LastStep: from t₁ = 1 − h to data by x + h(v + D s), by x + hv, by the mean of the data
 // given x, x/α + (σ²/α)s (Tweedie's formula), or no such step.
-func LastSteps() []string { return []string{"mean", "euler", "tweedie", "none"} }
+func lastSteps() []string { return []string{"mean", "euler", "tweedie", "none"} }
 
 // Interval returns the first and the last time of the steps.
 func (f Flow) Interval() (start, end float64) {

@@ -50,7 +50,7 @@ func (c Config) validateFlow() (errs []error) {
 	d := c.WithDefaults()
 	word("mode", d.Mode, []string{"ode", "sde"})
 	word("prediction", d.Prediction, Predictions())
-	word("compat", d.Compat, Compats())
+	word("compat", d.Compat, compats())
 	for _, err := range unjoin(c.Interpolant.Validate()) {
 		fault("interpolant.%w", err)
 	}
@@ -123,8 +123,8 @@ func (c Config) validateDiffusion(d Config) (errs []error) {
 	for _, err := range unjoin((interpolants.Diffusion{Form: d.DiffusionForm, Norm: *d.DiffusionNorm}).Validate()) {
 		errs = append(errs, fmt.Errorf("diffusion_%w", err))
 	}
-	if !slices.Contains(LastSteps(), d.LastStep) {
-		errs = append(errs, fmt.Errorf("last_step: %q, want one of %s", d.LastStep, strings.Join(LastSteps(), ", ")))
+	if !slices.Contains(lastSteps(), d.LastStep) {
+		errs = append(errs, fmt.Errorf("last_step: %q, want one of %s", d.LastStep, strings.Join(lastSteps(), ", ")))
 	}
 	if c.LastStepSize != nil {
 		switch h := *c.LastStepSize; {

@@ -170,7 +170,7 @@ func builtIn() []Kind {
 				follows("max_steps", "adaptive integrators: attempts before giving up", "10000"),
 				follows("diffusion_form", "D(t) of mode: sde, one of "+strings.Join(interpolants.DiffusionForms(), ", "), "sigma"),
 				follows("diffusion_norm", "factor of D(t), positive", "1"),
-				follows("last_step", "how mode: sde ends: "+strings.Join(LastSteps(), ", "), "tweedie"),
+				follows("last_step", "how mode: sde ends: "+strings.Join(lastSteps(), ", "), "tweedie"),
 				follows("last_step_size", "time before t = 1 at which the last step begins, in (0, 1)", "0.04"),
 				follows("label", "label of every sample, for a conditional field", "the null label"),
 				follows("guidance_scale", "w of classifier-free guidance f(∅) + w(f(y) − f(∅)), for samples with labels", "1"),

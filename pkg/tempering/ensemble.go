@@ -121,8 +121,6 @@ func (e *Ensemble) Clone() *Ensemble {
 // NumRungs is K, NumColumns is M.
 func (e *Ensemble) NumRungs() int { return e.rungs }
 
-func (e *Ensemble) NumColumns() int { return e.columns }
-
 // Ladder is the ladder of the next sweep.
 func (e *Ensemble) Ladder() *Ladder { return e.settings.Ladder }
 

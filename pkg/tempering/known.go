@@ -110,8 +110,8 @@ type Elsewhere struct {
 	Found    float64 `json:"found,omitempty"`
 }
 
-// Missed reports whether the ladder misses a part of the distribution.
-func (e *Elsewhere) Missed() bool { return e.Apart || e.Expected > 0 }
+// missed reports whether the ladder misses a part of the distribution.
+func (e *Elsewhere) missed() bool { return e.Apart || e.Expected > 0 }
 
 // Forgets reports whether ladders that began elsewhere now agree with the others, judged by the following round. They may disagree as much
 // as before: if R̂ was 1.05, that of a short round is larger.
@@ -127,16 +127,10 @@ func (r *Round) Comparable() bool {
 	return len(r.Betas) > 1 && !r.few() && !r.tooShort() && r.Restarts > 0 && !r.missesKnown()
 }
 
-// Disagree reports whether the ladders have not reached the same distribution, although the round was long enough.
-func (r *Round) Disagree() bool {
-	_, rhat := largest(r.RHat, 1)
-	return r.Comparable() && !math.IsNaN(rhat) && !mixed(rhat)
-}
-
 // otherStarts checks whether ladders reached the same distribution from all starts.
 func (r *Round) otherStarts() []advice.Finding {
 	e := r.Elsewhere
-	if e == nil || !e.Missed() {
+	if e == nil || !e.missed() {
 		return nil
 	}
 	remedies := []advice.Remedy{advice.Say("use a reference that covers both places; Kelvin fits one to your own energy if it is given none")}

@@ -64,8 +64,8 @@ func (r *Record) Add(v []float64) {
 func (r *Record) Scans() int  { return r.v.Scans() }
 func (r *Record) Stride() int { return r.v.Stride }
 
-// Chain returns V of one rung and ladder over the kept scans.
-func (r *Record) Chain(rung, ladder int) []float64 { return slices.Clone(r.v.Values[rung][ladder]) }
+// chain returns V of one rung and ladder over the kept scans.
+func (r *Record) chain(rung, ladder int) []float64 { return slices.Clone(r.v.Values[rung][ladder]) }
 
 // rung returns V of a rung, [B·scans] ladder-major: the order of every sum over samples.
 func (r *Record) rung(rung int) []float64 { return slices.Concat(r.v.Values[rung]...) }

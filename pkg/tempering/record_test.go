@@ -41,10 +41,10 @@ func TestRecordThinsWhenFull(t *testing.T) {
 			r.Add(v)
 			v[0] = math.NaN() // the record keeps a copy
 		}
-		if r.Scans() != len(tc.kept) || r.Stride() != tc.stride || !slices.Equal(r.Chain(0, 0), tc.kept) {
-			t.Errorf("limit %d, %d scans: %d kept, stride %d, %v, want stride %d, %v", tc.limit, tc.scans, r.Scans(), r.Stride(), r.Chain(0, 0), tc.stride, tc.kept)
+		if r.Scans() != len(tc.kept) || r.Stride() != tc.stride || !slices.Equal(r.chain(0, 0), tc.kept) {
+			t.Errorf("limit %d, %d scans: %d kept, stride %d, %v, want stride %d, %v", tc.limit, tc.scans, r.Scans(), r.Stride(), r.chain(0, 0), tc.stride, tc.kept)
 		}
-		if got, want := r.Chain(1, 2)[1], 500+tc.kept[1]; got != want {
+		if got, want := r.chain(1, 2)[1], 500+tc.kept[1]; got != want {
 			t.Errorf("limit %d, %d scans: rung 1 of ladder 2 is %g, want %g", tc.limit, tc.scans, got, want)
 		}
 	}

@@ -16,8 +16,8 @@ type PairStats struct {
 	AlphaSum           float64 // Σ min(1, exp Δ)
 }
 
-// Rejection is 1 − mean α, which varies less than the share of rejected swaps; NaN before the first attempt.
-func (p PairStats) Rejection() float64 { return 1 - p.AlphaSum/float64(p.Attempts) }
+// rejection is 1 − mean α, which varies less than the share of rejected swaps; NaN before the first attempt.
+func (p PairStats) rejection() float64 { return 1 - p.AlphaSum/float64(p.Attempts) }
 
 // Attempts is the number of attempts of the pair with the fewest; 0 without pairs.
 func (s Stats) Attempts() uint64 {
@@ -35,7 +35,7 @@ func (s Stats) Attempts() uint64 {
 func (s Stats) Rejections() []float64 {
 	out := make([]float64, len(s.Pairs))
 	for i, p := range s.Pairs {
-		out[i] = p.Rejection()
+		out[i] = p.rejection()
 	}
 	return out
 }

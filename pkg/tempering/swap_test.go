@@ -107,7 +107,7 @@ func TestAcceptanceBetweenGaussians(t *testing.T) {
 			t.Fatal(err)
 		}
 		p := e.Stats().Pairs[0]
-		if got := 1 - p.Rejection(); math.Abs(got-tc.want) > 0.006 {
+		if got := 1 - p.rejection(); math.Abs(got-tc.want) > 0.006 {
 			t.Errorf("R=%g d=%d: mean α %.5f, want %.5f ± 0.006", tc.ratio, tc.dim, got, tc.want)
 		}
 		if got := float64(p.Accepted) / float64(p.Attempts); math.Abs(got-tc.want) > 0.006 {

@@ -68,13 +68,13 @@ func TestALaterSignalKills(t *testing.T) {
 	}
 	began, ended := time.Now(), make(chan error)
 	go func() { ended <- cmd.Wait() }()
-	for tick := time.Tick(InterruptWindow / 20); ; {
+	for tick := time.Tick(interruptWindow / 20); ; {
 		select {
 		case <-tick:
 			_ = cmd.Process.Signal(syscall.SIGTERM) // fails once the process has ended
 		case err := <-ended:
-			if status := cmd.ProcessState.Sys().(syscall.WaitStatus); !status.Signaled() || time.Since(began) < InterruptWindow {
-				t.Errorf("%v after %v, want it killed, and not within %v", err, time.Since(began), InterruptWindow)
+			if status := cmd.ProcessState.Sys().(syscall.WaitStatus); !status.Signaled() || time.Since(began) < interruptWindow {
+				t.Errorf("%v after %v, want it killed, and not within %v", err, time.Since(began), interruptWindow)
 			}
 			return
 		}

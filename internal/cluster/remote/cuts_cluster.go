@@ -75,7 +75,7 @@ func (s ClusterCuts) Kept(ctx context.Context) ([]checkpoint.Tensor, error) {
 	if err != nil || cut.Experiment.Phase != api.Completed {
 		return nil, err
 	}
-	best, err := s.Attachment(ctx, cut, coordinator.BestPart)
+	best, err := s.attachment(ctx, cut, coordinator.BestPart)
 	if best == nil || err != nil {
 		return nil, err
 	}
@@ -94,18 +94,18 @@ func (s ClusterCuts) Read(ctx context.Context, cut api.Cut) (*checkpoint.Cut, er
 	})
 }
 
-// Attachment returns an additional part of a cut at the coordinators, such as [coordinator.PlatformPart]; nil if there is no such part.
-func (s ClusterCuts) Attachment(ctx context.Context, cut api.Cut, name string) ([]byte, error) {
-	found, err := s.Attachments(ctx, cut, name)
+// attachment returns an additional part of a cut at the coordinators, such as [coordinator.PlatformPart]; nil if there is no such part.
+func (s ClusterCuts) attachment(ctx context.Context, cut api.Cut, name string) ([]byte, error) {
+	found, err := s.attachments(ctx, cut, name)
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
 	return found[0], nil
 }
 
-// Attachments returns all such parts whose names begin with a prefix, by their names.
-func (s ClusterCuts) Attachments(ctx context.Context, cut api.Cut, prefix string) (found [][]byte, err error) {
-	digests := AttachmentDigests(cut, prefix)
+// attachments returns all such parts whose names begin with a prefix, by their names.
+func (s ClusterCuts) attachments(ctx context.Context, cut api.Cut, prefix string) (found [][]byte, err error) {
+	digests := attachmentDigests(cut, prefix)
 	for _, name := range slices.Sorted(maps.Keys(digests)) {
 		data, err := s.Blob(ctx, digests[name])
 		if err != nil {
@@ -116,8 +116,8 @@ func (s ClusterCuts) Attachments(ctx context.Context, cut api.Cut, prefix string
 	return found, nil
 }
 
-// AttachmentDigests returns the digests of these parts for [ClusterCuts.Blob], by their names without the prefix.
-func AttachmentDigests(cut api.Cut, prefix string) map[string]string {
+// attachmentDigests returns the digests of these parts for [ClusterCuts.Blob], by their names without the prefix.
+func attachmentDigests(cut api.Cut, prefix string) map[string]string {
 	digests := map[string]string{}
 	for _, p := range cut.Parts {
 		if name, ok := strings.CutPrefix(p.Name, prefix); ok {

@@ -40,19 +40,19 @@ func writeRun(ctx context.Context, source ClusterCuts, found api.Cut, dir, versi
 	if err != nil {
 		return err
 	}
-	platform, err := source.Attachment(ctx, found, coordinator.PlatformPart)
+	platform, err := source.attachment(ctx, found, coordinator.PlatformPart)
 	if err != nil {
 		return err
 	}
-	best, err := source.Attachment(ctx, found, coordinator.BestPart)
+	best, err := source.attachment(ctx, found, coordinator.BestPart)
 	if err != nil {
 		return err
 	}
-	frames, err := source.Attachments(ctx, found, coordinator.FramesPart)
+	frames, err := source.attachments(ctx, found, coordinator.FramesPart)
 	if err != nil {
 		return err
 	}
-	past := AttachmentDigests(found, coordinator.TrajectoryPart)
+	past := attachmentDigests(found, coordinator.TrajectoryPart)
 	info := runlog.RunInfo{Version: version, Backend: "unknown", Fingerprint: "unknown", Replicas: max(1, int(exp.LiveReplicas)), StepsWanted: int(exp.Steps),
 		StepsRedone: int(exp.StepsRedone), Generations: int(exp.Generation), Started: exp.Created}
 	info.Ended, info.Why, info.Finished = endedAs(exp)
@@ -136,7 +136,7 @@ func metricsUpTo(ctx context.Context, c *api.Client, name string, step int) (lin
 
 // StoredResults returns what the replicas have made at the last cut of a training; nil if they have not evaluated it.
 func StoredResults(ctx context.Context, from ClusterCuts, last api.Cut) (*runjob.Results, error) {
-	data, err := from.Attachment(ctx, last, coordinator.JobPart)
+	data, err := from.attachment(ctx, last, coordinator.JobPart)
 	if data == nil || err != nil {
 		return nil, err
 	}

@@ -20,8 +20,8 @@ func MarkAlias(name string, output int) string {
 	return name + aliasMarker + strconv.Itoa(output)
 }
 
-// UnmarkAlias returns the name that [MarkPrecision] was given, and any other name as it is.
-func UnmarkAlias(name string) string {
+// unmarkAlias returns the name that [MarkPrecision] was given, and any other name as it is.
+func unmarkAlias(name string) string {
 	name, _, _ = strings.Cut(name, aliasMarker)
 	return name
 }

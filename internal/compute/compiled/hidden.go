@@ -139,7 +139,7 @@ func readArguments(program string) (values map[string]value, vectorType string) 
 		if fixed.IsArrayName(strings.TrimPrefix(name, "%")) { // It counts as the constant that a smaller array is.
 			values[name] = value{origins: []string{name}}
 		}
-		if UnmarkAlias(name) == "%"+Weights {
+		if unmarkAlias(name) == "%"+Weights {
 			values[name] = value{learned: true, isVector: true}
 			vectorType = found[2]
 		}

@@ -456,9 +456,9 @@ func set(names string) map[string]bool {
 	return out
 }
 
-// Perceptron reports whether a model's file has only linear layers with activations between them. Errors in the file are ignored here,
+// perceptron reports whether a model's file has only linear layers with activations between them. Errors in the file are ignored here,
 // since reading it reports them.
-func Perceptron(content []byte) bool {
+func perceptron(content []byte) bool {
 	if strings.HasPrefix(foreign(content), "a text of MLIR") {
 		funcs, err := parseHLO(content)
 		return err == nil && hloPerceptron(funcs)

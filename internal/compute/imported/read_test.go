@@ -180,7 +180,7 @@ func FuzzReadStableHLO(f *testing.F) {
 func TestPerceptronsAreKnown(t *testing.T) {
 	for name, want := range map[string]bool{"python/MLP.onnx": true, "jax/MLP.mlir": true, "python/CNN.onnx": false, "python/JEM.onnx": false, "python/SDPA.onnx": false,
 		"python/EncoderOld.onnx": false, "python/RBF.onnx": false, "python/Fourier.onnx": false, "python/Quad.onnx": false, "jax/Conv.mlir": false, "jax/Attention.mlir": false, "jax/MLP.safetensors": false} {
-		if Perceptron(content(t, name)) != want {
+		if perceptron(content(t, name)) != want {
 			t.Errorf("%s: want %v", name, want)
 		}
 	}

@@ -11,7 +11,7 @@ type Input struct {
 	Sigma        *Node // [batch]
 	Labels       *Node // [batch] int32, with the number of classes for "no label"; nil for none
 	Dropout      *Node // uniform numbers that decide which units are dropped, [batch, DropoutUnits]; nil keeps all
-	Uncorrected  bool  // leaves out the terms that a [Corrected] network adds for its chains
+	Uncorrected  bool  // leaves out the terms that a [corrected] network adds for its chains
 }
 
 // Energy is the method of models.NoiseConditional, which takes states.
@@ -33,8 +33,8 @@ type Regularised interface {
 	DropoutUnits() int
 }
 
-// Corrected is a [Network] that may add terms to its energy which score matching must not see. One is a penalty on the tails of the data.
-type Corrected interface {
+// corrected is a [Network] that may add terms to its energy which score matching must not see. One is a penalty on the tails of the data.
+type corrected interface {
 	// Tails builds that penalty of noisy rows, and the loss that fits where it begins, [batch] each. Both are nil without a correction.
 	Tails(in Input, weights []*Node) (penalty, loss *Node)
 }
@@ -78,9 +78,9 @@ type InStep struct {
 	Dropout *Node // see [Input]
 }
 
-// Tails is that of [Corrected] for coefficients [batch, dim] at the levels sigma [batch]; nil for other networks.
+// Tails is that of [corrected] for coefficients [batch, dim] at the levels sigma [batch]; nil for other networks.
 func (n *InStep) Tails(coefficients, sigma *Node) (penalty, loss *Node) {
-	c, ok := n.Network.(Corrected)
+	c, ok := n.Network.(corrected)
 	if !ok {
 		return nil, nil
 	}

@@ -115,7 +115,7 @@ func TestTapesAgreeWithABackend(t *testing.T) {
 			energy, gradient := models.EnergyAndGrad(models.At(e, models.Unpack(e, Const(x.Graph(), append(backend.To64(weights), 0)))), x)
 			return []*Node{energy, gradient}
 		})
-		if errors.Is(err, ErrUnsuited) {
+		if errors.Is(err, errUnsuited) {
 			t.Log(name, err)
 			continue
 		}

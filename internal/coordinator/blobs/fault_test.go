@@ -65,11 +65,11 @@ func TestAFaultOfAnyCallNamesItselfAndLeavesNoWrongData(t *testing.T) {
 				default:
 					t.Errorf("%s: the store is not broken", what)
 				}
-				if known := s.Put(t.Context(), old, 0, nil); !errors.Is(known, ErrBroken) {
-					t.Errorf("%s: a put of what is here: %v, want %v", what, known, ErrBroken)
+				if known := s.Put(t.Context(), old, 0, nil); !errors.Is(known, errBroken) {
+					t.Errorf("%s: a put of what is here: %v, want %v", what, known, errBroken)
 				}
-				if !errors.Is(err, ErrBroken) || !errors.Is(again, ErrBroken) || !errors.Is(s.Err(), fault) {
-					t.Errorf("%s: %v, then %v, want %v for good", what, err, again, ErrBroken)
+				if !errors.Is(err, errBroken) || !errors.Is(again, errBroken) || !errors.Is(s.Err(), fault) {
+					t.Errorf("%s: %v, then %v, want %v for good", what, err, again, errBroken)
 				}
 				continue
 			}
@@ -96,7 +96,7 @@ func TestTooManyOpenFilesAreNoBrokenDisk(t *testing.T) {
 			return nil
 		})
 		err := s.Put(t.Context(), digestOf(data), int64(len(data)), bytes.NewReader(data))
-		if !errors.Is(err, syscall.EMFILE) || errors.Is(err, ErrBroken) || s.Err() != nil || len(m.paths()) > 0 {
+		if !errors.Is(err, syscall.EMFILE) || errors.Is(err, errBroken) || s.Err() != nil || len(m.paths()) > 0 {
 			t.Errorf("%s: %v, the store has %v and %q; want the cause, and nothing left", op, err, s.Err(), m.paths())
 		}
 		m.setFault(nil)
@@ -194,8 +194,8 @@ func TestWhatOpenFoundIsDurableOnceItIsPutAgain(t *testing.T) {
 			}
 			return nil
 		})
-		if err := s.Put(t.Context(), d, 100, bytes.NewReader(data)); !errors.Is(err, ErrBroken) {
-			t.Fatalf("put without the last sync: %v, want %v", err, ErrBroken)
+		if err := s.Put(t.Context(), d, 100, bytes.NewReader(data)); !errors.Is(err, errBroken) {
+			t.Fatalf("put without the last sync: %v, want %v", err, errBroken)
 		}
 		m.setFault(nil)
 		s = openStore(t, Config{FS: m})

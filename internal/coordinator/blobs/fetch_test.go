@@ -197,8 +197,8 @@ func TestAFetchEndsWhereThisDiskDoes(t *testing.T) {
 		}
 		return nil
 	})
-	if err := nodes[0].Fetch(t.Context(), digestOf(data)); !errors.Is(err, ErrBroken) {
-		t.Errorf("fetch on a disk that fails: %v, want %v", err, ErrBroken)
+	if err := nodes[0].Fetch(t.Context(), digestOf(data)); !errors.Is(err, errBroken) {
+		t.Errorf("fetch on a disk that fails: %v, want %v", err, errBroken)
 	}
 }
 

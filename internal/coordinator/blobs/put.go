@@ -28,7 +28,7 @@ var slices1M = sync.Pool{New: func() any { return new([sliceSize]byte) }}
 
 // Put stores a blob; when it returns nil, the blob is durable on this node. If the blob already exists, Put does not read r: it verifies
 // the existing copy and restarts its grace period. Errors: ErrMismatch if r does not have the given digest and size, ErrTooLarge, ErrFull,
-// ErrBroken, and those of r, of ctx and of the disk. After an error no part of the blob is kept.
+// errBroken, and those of r, of ctx and of the disk. After an error no part of the blob is kept.
 func (s *Store) Put(ctx context.Context, digest ledger.Digest, size int64, r io.Reader) error {
 	if err := s.put(ctx, digest, size, r, nil); err != nil {
 		return fmt.Errorf("blobs: put %s: %w", digest, err)

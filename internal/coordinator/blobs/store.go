@@ -29,7 +29,7 @@ var (
 	ErrMismatch = errors.New("content is not what was announced")      // wrong digest or size; nothing is kept
 	ErrTooLarge = errors.New("blob too large")                         //
 	ErrFull     = errors.New("disk is full")                           // or nearly so
-	ErrBroken   = errors.New("disk failed to make a write durable")    // no more writes are possible: the process should end
+	errBroken   = errors.New("disk failed to make a write durable")    // no more writes are possible: the process should end
 	ErrNoQuorum = errors.New("no quorum of coordinators has the blob") // the blob may be on some of them
 	ErrClosed   = errors.New("replicator is closed")
 )
@@ -424,8 +424,8 @@ func (s *Store) Stats() Stats {
 	return st
 }
 
-// Disk returns the free bytes and the size of the file system; total is 0 if it is unknown.
-func (s *Store) Disk() (free, total uint64, err error) {
+// disk returns the free bytes and the size of the file system; total is 0 if it is unknown.
+func (s *Store) disk() (free, total uint64, err error) {
 	free, total, err = s.fs.Usage(s.dir)
 	if err != nil {
 		err = fmt.Errorf("blobs: disk usage: %w", err)
@@ -435,7 +435,7 @@ func (s *Store) Disk() (free, total uint64, err error) {
 
 // Full reports whether the store refuses new blobs with ErrFull.
 func (s *Store) Full() bool {
-	free, total, err := s.Disk()
+	free, total, err := s.disk()
 	return err == nil && s.full(free, total)
 }
 
@@ -464,7 +464,7 @@ func full(reserve float64, free, total uint64) bool {
 // disk has, so the store accepts no more writes: the process should end.
 func (s *Store) Broken() <-chan struct{} { return s.broken }
 
-// Err returns the failure that closed Broken, an ErrBroken; nil before that.
+// Err returns the failure that closed Broken, an errBroken; nil before that.
 func (s *Store) Err() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -479,7 +479,7 @@ func (s *Store) fail(what string, err error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.failure == nil {
-		s.failure = fmt.Errorf("%w: %s: %w", ErrBroken, what, err)
+		s.failure = fmt.Errorf("%w: %s: %w", errBroken, what, err)
 		close(s.broken)
 	}
 	return s.failure

@@ -86,7 +86,7 @@ func TestBlobsOfEverySizeComeBack(t *testing.T) {
 	if a, b := again.Stats(), s.Stats(); a.Blobs != b.Blobs || a.Bytes != b.Bytes {
 		t.Errorf("after opening again: %+v, want %+v", a, b)
 	}
-	if free, total, err := s.Disk(); err != nil || free > total {
+	if free, total, err := s.disk(); err != nil || free > total {
 		t.Errorf("disk has %d of %d bytes left (%v)", free, total, err)
 	}
 }

@@ -26,7 +26,7 @@ func (n *Node) Blobs() *blobs.Store { return n.blobs }
 // or they are stored again.
 func (n *Node) PutBlob(ctx context.Context, data []byte) (ledger.Digest, error) {
 	digest := ledger.Digest(sha256.Sum256(data))
-	return digest, n.PutBlobFrom(ctx, digest, int64(len(data)), func() (io.ReadCloser, error) {
+	return digest, n.putBlobFrom(ctx, digest, int64(len(data)), func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(data)), nil
 	})
 }
@@ -39,7 +39,7 @@ func (n *Node) PutBlobs(ctx context.Context, data ...[]byte) (release func(), er
 		digests[i] = sha256.Sum256(d)
 	}
 	return n.putPinned(ctx, digests, uploads, func(ctx context.Context, i int) error {
-		return n.PutBlobFrom(ctx, digests[i], int64(len(data[i])), func() (io.ReadCloser, error) {
+		return n.putBlobFrom(ctx, digests[i], int64(len(data[i])), func() (io.ReadCloser, error) {
 			return io.NopCloser(bytes.NewReader(data[i])), nil
 		})
 	})
@@ -112,9 +112,9 @@ func (n *Node) putPinned(ctx context.Context, digests []ledger.Digest, parallel 
 	return release, nil
 }
 
-// PutBlobFrom is like PutBlob, for data that are too large for the memory. open is called once for every node that gets the data, possibly
+// putBlobFrom is like PutBlob, for data that are too large for the memory. open is called once for every node that gets the data, possibly
 // at the same time. If the disk is nearly full, the error is ErrFull.
-func (n *Node) PutBlobFrom(ctx context.Context, digest ledger.Digest, size int64, open func() (io.ReadCloser, error)) error {
+func (n *Node) putBlobFrom(ctx context.Context, digest ledger.Digest, size int64, open func() (io.ReadCloser, error)) error {
 	if n.disk.full.Load() {
 		return fmt.Errorf("blob %s: %w", digest, ErrFull)
 	}

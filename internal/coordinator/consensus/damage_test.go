@@ -270,7 +270,7 @@ func TestJournalKnowsOfSnapshotsThatAreGone(t *testing.T) {
 	dir := t.TempDir()
 	j := open(t, dir, nil)
 	store(t, j, 1, 10)
-	if err := j.NoteSnapshot(50); err != nil { // installed
+	if err := j.noteSnapshot(50); err != nil { // installed
 		t.Fatal(err)
 	}
 	if err := j.Wipe(); err != nil {
@@ -279,13 +279,13 @@ func TestJournalKnowsOfSnapshotsThatAreGone(t *testing.T) {
 	j.Close()
 	j = open(t, dir, nil)
 	for snapshot, want := range map[uint64]error{0: ErrCorrupt, 49: ErrCorrupt, 50: nil, 51: nil} {
-		if err := j.Reaches(snapshot); !errors.Is(err, want) {
+		if err := j.reaches(snapshot); !errors.Is(err, want) {
 			t.Errorf("snapshots to %d: %v, want %v", snapshot, err, want)
 		}
 	}
 	store(t, j, 51, 60)
 	for snapshot, want := range map[uint64]error{0: ErrCorrupt, 49: ErrCorrupt, 50: nil, 55: nil} {
-		if err := j.Reaches(snapshot); !errors.Is(err, want) {
+		if err := j.reaches(snapshot); !errors.Is(err, want) {
 			t.Errorf("log from 51, snapshots to %d: %v, want %v", snapshot, err, want)
 		}
 	}

@@ -203,14 +203,14 @@ func (j *journal) Wipe() error {
 	return j.DeleteRange(first, last)
 }
 
-// NoteSnapshot records that there is a snapshot that ends with the given entry.
-func (j *journal) NoteSnapshot(index uint64) error {
+// noteSnapshot records that there is a snapshot that ends with the given entry.
+func (j *journal) noteSnapshot(index uint64) error {
 	return j.write(func() error { return j.mark.set(j.mark.last, max(j.mark.snapshot, index), false) })
 }
 
-// Reaches checks that the log and a snapshot that ends with the entry snapshot (0: none) still contain everything that was written. If not,
+// reaches checks that the log and a snapshot that ends with the entry snapshot (0: none) still contain everything that was written. If not,
 // it returns an error.
-func (j *journal) Reaches(snapshot uint64) error {
+func (j *journal) reaches(snapshot uint64) error {
 	first, err := j.wal.FirstIndex()
 	if err != nil {
 		return err

@@ -134,7 +134,7 @@ func (n *Node) openDisk() error {
 	if err != nil {
 		return err
 	}
-	n.snapshots = &snapshotStore{dir: snapDir, retain: 2, note: n.journal.NoteSnapshot}
+	n.snapshots = &snapshotStore{dir: snapDir, retain: 2, note: n.journal.noteSnapshot}
 	if err := n.fitSnapshots(); err != nil {
 		return err
 	}
@@ -205,7 +205,7 @@ func (n *Node) fitSnapshots() error {
 		have = newest.Index
 		n.snapshots.advance(newest)
 	}
-	if err := n.journal.Reaches(have); err != nil {
+	if err := n.journal.reaches(have); err != nil {
 		return errors.Join(append([]error{err}, slices.Collect(maps.Values(bad))...)...)
 	}
 	for id, err := range bad {

@@ -14,7 +14,7 @@ func (c change) amend(cmd ExpAmend) error {
 	if bytes.Equal(cmd.Spec, c.Spec) {
 		return nil
 	}
-	if !slices.Equal(Files(cmd.Spec), Files(c.Spec)) || !slices.Equal(DataFiles(cmd.Spec), DataFiles(c.Spec)) {
+	if !slices.Equal(Files(cmd.Spec), Files(c.Spec)) || !slices.Equal(dataFiles(cmd.Spec), dataFiles(c.Spec)) {
 		return fmt.Errorf("%w: other files than those of experiment %q", ErrInvalid, c.Name)
 	}
 	if n := len(c.Cuts); n > 0 && cmd.Steps < c.Cuts[n-1].Step {

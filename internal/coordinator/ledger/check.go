@@ -14,7 +14,7 @@ func (s *State) link() error {
 			return fmt.Errorf("experiment %q or its ID %s is there twice", e.Name, e.ID)
 		}
 		s.byID[e.ID], s.byName[e.Name] = e, e
-		e.bytes, e.data = e.weigh(), DataFiles(e.Spec)
+		e.bytes, e.data = e.weigh(), dataFiles(e.Spec)
 	}
 	return nil
 }

@@ -79,7 +79,7 @@ func Level(c Command) uint32 {
 	switch c := c.(type) {
 	case ExpCreate:
 		switch {
-		case len(c.Labels) > 0 || len(DataFiles(c.Spec)) > 0:
+		case len(c.Labels) > 0 || len(dataFiles(c.Spec)) > 0:
 			return dataLevel
 		case len(Files(c.Spec)) > 0: // an older coordinator would delete these blobs
 			return filesLevel

@@ -211,7 +211,7 @@ func TestEncodeRefuses(t *testing.T) {
 		"too many labels":                  create(func(c *ExpCreate) { c.Labels = make([]Label, MaxLabels+1) }),
 		"a file in parts of nothing":       FilePut{Bytes: 1},
 		"more parts than the file has":     FilePut{Bytes: 20, PartBytes: 10, From: 1, Parts: make([]Digest, 2)},
-		"a file of too many parts":         FilePut{Bytes: MaxFileParts + 1, PartBytes: 1},
+		"a file of too many parts":         FilePut{Bytes: maxFileParts + 1, PartBytes: 1},
 		"an event without a kind":          ExpNote{Text: "a"},
 		"a cut that was at no step":        CutReplace{Step: math.MaxInt64 + 1},
 		"more than an entry holds": GenerationOpen{Number: 1, From: Start, Holders: func() (ids []string) {

@@ -25,7 +25,7 @@ func (s *State) create(entry Entry, c ExpCreate) (uint64, error) {
 	}
 	e := &experiment{Experiment: Experiment{ID: id, ExpCreate: c, Created: at, Desired: Run, Phase: Queued, From: Start}}
 	if s.feature >= dataLevel {
-		e.data = DataFiles(c.Spec)
+		e.data = dataFiles(c.Spec)
 		if err := s.has(e.data); err != nil {
 			return 0, err
 		}
@@ -239,7 +239,7 @@ func (c change) respec(cmd ExpRespec) error {
 		Index: c.state.index, At: c.at,
 	}}
 	next.bytes = next.weigh()
-	if next.data = DataFiles(cmd.Spec); c.state.feature >= dataLevel {
+	if next.data = dataFiles(cmd.Spec); c.state.feature >= dataLevel {
 		if err := c.state.has(next.data); err != nil {
 			return err
 		}

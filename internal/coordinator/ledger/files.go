@@ -21,8 +21,8 @@ type File struct {
 	Index     uint64    // index of the entry that made this change
 }
 
-// MaxFileParts is the largest number of parts of a file. Larger files need larger parts.
-const MaxFileParts = 1 << 14
+// maxFileParts is the largest number of parts of a file. Larger files need larger parts.
+const maxFileParts = 1 << 14
 
 // maxFile is the size of the largest file, in bytes.
 const maxFile = 1 << 50
@@ -48,8 +48,8 @@ func (f *File) size(part int) uint64 {
 
 var dataFile = lazyregexp.New(`\bsha256:([0-9a-f]{64})\b`)
 
-// DataFiles returns the data files that the text of an experiment refers to, as sha256: followed by the hash in hex. Each file is listed once.
-func DataFiles(spec []byte) []Digest {
+// dataFiles returns the data files that the text of an experiment refers to, as sha256: followed by the hash in hex. Each file is listed once.
+func dataFiles(spec []byte) []Digest {
 	var out []Digest
 	for _, m := range dataFile.FindAllSubmatch(spec, -1) {
 		var d Digest
@@ -177,7 +177,7 @@ func (v *FilePut) fields(c *coder) {
 	f.head(c)
 	v.Hash, v.Bytes, v.PartBytes, v.Folder = f.Hash, f.Bytes, f.PartBytes, f.Folder
 	c.u32(&v.From)
-	list(c, &v.Parts, MaxFileParts, len(Digest{}), c.digest)
+	list(c, &v.Parts, maxFileParts, len(Digest{}), c.digest)
 	c.want(uint64(v.From)+uint64(len(v.Parts)) <= f.parts(), "parts %d to %d, and the file has %d", v.From, uint64(v.From)+uint64(len(v.Parts)), f.parts())
 }
 
@@ -192,13 +192,13 @@ func (f *File) head(c *coder) {
 	c.u64(&f.Bytes)
 	c.u64(&f.PartBytes)
 	c.bool(&f.Folder)
-	c.want(f.Bytes <= maxFile && f.PartBytes >= 1 && f.PartBytes <= maxBytes && f.parts() <= MaxFileParts,
-		"%d bytes in parts of %d, want at most %d bytes and %d parts", f.Bytes, f.PartBytes, uint64(maxFile), MaxFileParts)
+	c.want(f.Bytes <= maxFile && f.PartBytes >= 1 && f.PartBytes <= maxBytes && f.parts() <= maxFileParts,
+		"%d bytes in parts of %d, want at most %d bytes and %d parts", f.Bytes, f.PartBytes, uint64(maxFile), maxFileParts)
 }
 
 func (f *File) fields(c *coder) {
 	f.head(c)
-	list(c, &f.Parts, MaxFileParts, len(Digest{}), c.digest)
+	list(c, &f.Parts, maxFileParts, len(Digest{}), c.digest)
 	c.want(uint64(len(f.Parts)) <= f.parts(), "%d parts, want at most %d", len(f.Parts), f.parts())
 	c.time(&f.Changed)
 	c.u64(&f.Index)

@@ -17,8 +17,8 @@ func (c change) record(kind, format string, args ...any) {
 	event := Event{Index: c.Version, At: c.at, Kind: kind, Text: Clip(text)}
 	maxEvents, is := Kept, func(Event) bool { return true }
 	if c.state.feature >= historyLevel {
-		lasting := event.Lasting()
-		if is = func(e Event) bool { return e.Lasting() == lasting }; lasting {
+		lasting := event.lasting()
+		if is = func(e Event) bool { return e.lasting() == lasting }; lasting {
 			maxEvents = KeptLasting
 		}
 	}
@@ -48,8 +48,8 @@ func room(events []Event, maxEvents int, is func(Event) bool) []Event {
 	return out
 }
 
-// Lasting reports whether an event is still useful to users a week later, and does not happen regularly in normal work.
-func (e Event) Lasting() bool {
+// lasting reports whether an event is still useful to users a week later, and does not happen regularly in normal work.
+func (e Event) lasting() bool {
 	if e.Kind != "phase" {
 		return e.Kind != "cut"
 	}
@@ -61,7 +61,7 @@ func (e Event) Lasting() bool {
 func (e *Experiment) Gap(since uint64) bool {
 	passing, first := 0, uint64(0)
 	for _, event := range e.Events {
-		if !event.Lasting() {
+		if !event.lasting() {
 			if passing++; passing == 1 {
 				first = event.Index
 			}

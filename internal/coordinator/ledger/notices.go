@@ -22,8 +22,8 @@ type Notice struct {
 	Steps   uint64 // in all
 }
 
-// MaxNotices is the largest number of waiting notices. Another one replaces the oldest.
-const MaxNotices = 1024
+// maxNotices is the largest number of waiting notices. Another one replaces the oldest.
+const maxNotices = 1024
 
 // WaitsEvent is the kind of event with which the leader reports that an experiment has waited for a long time. Each one adds a notice.
 const WaitsEvent = "waits"
@@ -56,7 +56,7 @@ func (v *Notice) fields(c *coder) {
 // noticeTable encodes or decodes whether notices are collected, and the waiting ones, oldest first.
 func (s *State) noticeTable(c *coder) {
 	c.bool(&s.notifies)
-	list(c, &s.notices, MaxNotices, minNotice, func(n *Notice) { n.fields(c) })
+	list(c, &s.notices, maxNotices, minNotice, func(n *Notice) { n.fields(c) })
 	for i := 1; i < len(s.notices) && c.err == nil; i++ {
 		if s.notices[i-1].Index >= s.notices[i].Index {
 			c.fail("notice %d after %d", s.notices[i].Index, s.notices[i-1].Index)
@@ -91,7 +91,7 @@ func (c change) announce(message string) {
 	if cuts := len(c.Cuts); cuts > 0 {
 		n.Step = c.Cuts[cuts-1].Step
 	}
-	if len(c.state.notices) >= MaxNotices {
+	if len(c.state.notices) >= maxNotices {
 		c.state.notices = slices.Delete(c.state.notices, 0, 1)
 	}
 	c.state.notices = append(c.state.notices, n)

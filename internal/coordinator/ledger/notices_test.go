@@ -54,14 +54,14 @@ func TestNoticesWaitUntilTheyAreDelivered(t *testing.T) {
 	j.expectTold("")
 
 	j.do(ID{}, Notify{On: true})
-	for i := range MaxNotices + 2 {
+	for i := range maxNotices + 2 {
 		exp := ID{0: byte(i), 1: byte(i >> 8), 15: 9}
 		j.s.Apply(j.s.index+1, encoded(t, Entry{Exp: exp, At: noon, Command: moons("x")}))
 		j.s.Apply(j.s.index+1, encoded(t, Entry{Exp: exp, At: noon, Command: ExpPhase{Phase: Cancelled, Message: fmt.Sprint(i)}}))
 		j.s.Apply(j.s.index+1, encoded(t, Entry{Exp: exp, At: noon, Command: ExpDelete{}}))
 	}
-	if waiting, _ := j.s.Notices(); len(waiting) != MaxNotices || waiting[0].Message != "2" {
-		t.Errorf("%d notices, the first of them %s, want the last %d", len(waiting), waiting[0].Message, MaxNotices)
+	if waiting, _ := j.s.Notices(); len(waiting) != maxNotices || waiting[0].Message != "2" {
+		t.Errorf("%d notices, the first of them %s, want the last %d", len(waiting), waiting[0].Message, maxNotices)
 	}
 }
 

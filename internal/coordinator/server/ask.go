@@ -96,7 +96,7 @@ func (c *call) preparing() (any, error) {
 		}
 		return nil, c.renew(*c.process)
 	}
-	if w, hears := c.work.(Attendant); hears {
+	if w, hears := c.work.(attendant); hears {
 		return nil, w.Prepares(in)
 	}
 	return nil, nil

@@ -9,9 +9,9 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 )
 
-// Deed is an audit entry, one line of the audit log: a change, or a request that was refused. The coordinator that handles the request writes the line. That
+// deed is an audit entry, one line of the audit log: a change, or a request that was refused. The coordinator that handles the request writes the line. That
 // is usually the leader, so read the logs of all coordinators together; each line is in one of them.
-type Deed struct {
+type deed struct {
 	Time        time.Time `json:"time"`
 	Action      string    `json:"action"`           // such as experiment.cancel, see routes
 	Object      string    `json:"object,omitempty"` // name of the experiment, token, owner or coordinator
@@ -25,7 +25,7 @@ type Deed struct {
 }
 
 // tell writes a line to the audit log.
-func (s *Server) tell(d Deed) {
+func (s *Server) tell(d deed) {
 	if s.audit == nil || d.Action == "" {
 		return
 	}

@@ -36,7 +36,7 @@ func (b *book) deeds(t *testing.T) string {
 	defer b.mu.Unlock()
 	var out []string
 	for line := range bytes.Lines(b.text.Bytes()) {
-		var d Deed
+		var d deed
 		if err := json.Unmarshal(line, &d); err != nil || d.Time.IsZero() || d.Coordinator != "a" || d.From != "127.0.0.1" {
 			t.Errorf("line %s: %v", line, err)
 		}
@@ -119,7 +119,7 @@ func TestAuditLogOfThree(t *testing.T) {
 	submit(t, client, "moons")
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	var d Deed
+	var d deed
 	if err := json.Unmarshal(b.text.Bytes(), &d); err != nil || d.Coordinator != all[leader].name || d.From != "127.0.0.1" || d.Object != "moons" {
 		t.Errorf("%v: %s", err, b.text.Bytes())
 	}

@@ -312,7 +312,7 @@ func TestTheFirstAnswerToAJoinTokenComesSoon(t *testing.T) {
 		r := httptest.NewRequestWithContext(t.Context(), "POST", "/v1/pool/ask", strings.NewReader(`{"id": "r1", "incarnation": "5", "device": "", "platform": ""}`))
 		r.Header.Set("Authorization", "Bearer "+secret)
 		w := httptest.NewRecorder()
-		if s.Handler().ServeHTTP(w, r); w.Code != http.StatusNoContent || w.Header().Get(api.CredentialHeader) == "" {
+		if s.handler().ServeHTTP(w, r); w.Code != http.StatusNoContent || w.Header().Get(api.CredentialHeader) == "" {
 			t.Fatalf("%d %s, want nothing yet, and a credential", w.Code, w.Body)
 		}
 		secret = w.Header().Get(api.CredentialHeader)
@@ -525,7 +525,7 @@ func TestWhoMayReadMetrics(t *testing.T) {
 	defer open.Close()
 	for path, want := range map[string]int{"/metrics": 200, "/v1/experiments": 401} {
 		answer := httptest.NewRecorder()
-		open.Handler().ServeHTTP(answer, httptest.NewRequest("GET", path, nil))
+		open.handler().ServeHTTP(answer, httptest.NewRequest("GET", path, nil))
 		if answer.Code != want {
 			t.Errorf("%s with open metrics: %d %s, want %d", path, answer.Code, answer.Body, want)
 		}

@@ -27,7 +27,7 @@ type call struct {
 	revoked bool     // the client showed the credential of a token that this coordinator does not have
 	valid   validity // of the secret that the client showed
 
-	deed   Deed // for the audit log, filled in by the handler
+	deed   deed // for the audit log, filled in by the handler
 	silent bool // no line in the audit log: another coordinator has answered, or nothing has changed
 
 	index uint64 // log index of the state that was read

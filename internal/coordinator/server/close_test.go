@@ -53,7 +53,7 @@ func TestCloseDoesNotWaitForCommits(t *testing.T) {
 		s.mux.HandleFunc("POST /x", func(w http.ResponseWriter, r *http.Request) { s.answer(waits, w, r) })
 		answered := make(chan struct{})
 		go func() {
-			s.PeerHandler().ServeHTTP(httptest.NewRecorder(), httptest.NewRequest("POST", "/x", nil))
+			s.peerHandler().ServeHTTP(httptest.NewRecorder(), httptest.NewRequest("POST", "/x", nil))
 			close(answered)
 		}()
 		synctest.Wait()

@@ -74,7 +74,7 @@ func TestUploadsOutliveALeader(t *testing.T) {
 	r := httptest.NewRequestWithContext(t.Context(), "POST", "/v1/experiments/moons/cuts/10", strings.NewReader(body))
 	r.Header.Set("Authorization", "Bearer "+c.firstToken(t))
 	w := httptest.NewRecorder()
-	if s.Handler().ServeHTTP(w, r); w.Code != http.StatusOK {
+	if s.handler().ServeHTTP(w, r); w.Code != http.StatusOK {
 		t.Errorf("%d %s, want the cut taken", w.Code, w.Body)
 	}
 }
@@ -110,7 +110,7 @@ func TestBlobsStayUntilAnEntryNamesThem(t *testing.T) {
 		r := httptest.NewRequestWithContext(t.Context(), tc.method, tc.path, strings.NewReader(tc.body))
 		r.Header.Set("Authorization", "Bearer "+admin)
 		w := httptest.NewRecorder()
-		s.Handler().ServeHTTP(w, r)
+		s.handler().ServeHTTP(w, r)
 		if w.Code >= 300 {
 			t.Errorf("%s %s: %d %s", tc.method, tc.path, w.Code, w.Body)
 		}

@@ -48,7 +48,7 @@ func (s *Server) experiment(e ledger.Experiment) api.Experiment {
 		if n := len(facts.Losses); n > 0 {
 			out.Loss = &facts.Losses[n-1]
 		}
-		if trend, known := facts.Trend(); known {
+		if trend, known := facts.trend(); known {
 			out.LossTrend = &trend
 		}
 		out.WorkedSeconds, out.Evaluation = facts.Worked.Seconds(), facts.Evaluation

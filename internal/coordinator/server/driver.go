@@ -405,7 +405,7 @@ func (d *driver) unwanted() bool {
 	return next != 0
 }
 
-// Yield implements [Yielder].
+// Yield implements [yielder].
 func (d *driver) Yield(to string, replicas []string) {
 	if replicas != nil {
 		if fleet := d.reach(); fleet != nil { // otherwise the scheduler will ask again

@@ -463,7 +463,7 @@ func TestMakingRoomBeforeTheFirstStep(t *testing.T) {
 	s := newDriven(t, driven)
 	one := s.start(s.lead, s.exp())
 	s.until(t, "that it waits", func(e ledger.Experiment) bool { return e.Phase == ledger.Waiting })
-	one.(Yielder).Yield("urgent", nil)
+	one.(yielder).Yield("urgent", nil)
 	<-one.Done()
 	if exp := s.exp(); exp.Phase != ledger.Queued || exp.Message != "makes room for urgent: before its first checkpoint" {
 		t.Errorf("%v (%s), want it queued", exp.Phase, exp.Message)
@@ -481,7 +481,7 @@ func TestMakingRoomChangesNothing(t *testing.T) {
 		s.replica(t.Context(), "0")
 		s.until(t, "a cut", func(e ledger.Experiment) bool { return len(e.Cuts) > 1 })
 		if yields {
-			one.(Yielder).Yield("urgent", nil)
+			one.(yielder).Yield("urgent", nil)
 			<-one.Done()
 			exp := s.exp()
 			if exp.Phase != ledger.Queued || !strings.HasPrefix(exp.Message, "makes room for urgent: at the checkpoint of step ") || len(exp.Holders) > 0 {

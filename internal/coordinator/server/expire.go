@@ -69,7 +69,7 @@ func (s *Server) dropEnded(ctx context.Context, now time.Time) error {
 		case !now.Before(at) && !now.Before(said.At.Add(before)):
 			err := s.lead(ctx, e.ID, ledger.ExpDelete{Version: e.Version})
 			if errs = append(errs, err); err == nil {
-				s.tell(Deed{Action: "experiment.delete", Object: e.Name, Outcome: "done", Details: map[string]any{"uid": e.ID.String(), "ended": ended}})
+				s.tell(deed{Action: "experiment.delete", Object: e.Name, Outcome: "done", Details: map[string]any{"uid": e.ID.String(), "ended": ended}})
 				s.log.Info("deleted, since it ended long ago", "experiment", e.Name, "phase", e.Phase, "ended", ended)
 			}
 		}

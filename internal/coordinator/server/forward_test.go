@@ -116,7 +116,7 @@ func TestThreeCoordinators(t *testing.T) {
 		req.Header.Set("Authorization", "Bearer "+secret)
 		follower.until(t, knowsToken(firstToken))
 		rec := httptest.NewRecorder()
-		follower.PeerHandler().ServeHTTP(rec, req)
+		follower.peerHandler().ServeHTTP(rec, req)
 		if rec.Code != 503 || codeOf(t, rec.Body.Bytes()) != api.NoLeader {
 			t.Errorf("%d %s, want 503 and no leader", rec.Code, rec.Body)
 		}

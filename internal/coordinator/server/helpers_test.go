@@ -92,8 +92,8 @@ func startWith(t testing.TB, change func(*consensus.Config), set func(*Options))
 		t.Fatal(err)
 	}
 	c.now = func() time.Time { return time.Now().Add(time.Duration(c.ahead.Load())) }
-	node.Handle("/v1/", c.PeerHandler())
-	srv := httptest.NewUnstartedServer(c.Handler())
+	node.Handle("/v1/", c.peerHandler())
+	srv := httptest.NewUnstartedServer(c.handler())
 	srv.Config.MaxHeaderBytes = maxHeader
 	srv.Config.ErrorLog = slog.NewLogLogger(cfg.Log.Handler(), slog.LevelDebug)
 	srv.Start()

@@ -34,22 +34,22 @@ type HookMessage struct {
 type HookTarget interface {
 	// Name returns a name for users, without any secrets.
 	Name() string
-	// Send returns nil when the target has accepted the message. After a [*HookLaterError] the caller must wait before it sends any
-	// message, and after [ErrHookGone] it must send none.
+	// Send returns nil when the target has accepted the message. After a [*hookLaterError] the caller must wait before it sends any
+	// message, and after [errHookGone] it must send none.
 	Send(ctx context.Context, m HookMessage) error
 }
 
-// ErrHookGone is returned if a target wants no more messages.
-var ErrHookGone = errors.New("the target wants no more messages")
+// errHookGone is returned if a target wants no more messages.
+var errHookGone = errors.New("the target wants no more messages")
 
-// HookLaterError is returned if a target refuses a message and asks for a pause, or is overloaded.
-type HookLaterError struct {
+// hookLaterError is returned if a target refuses a message and asks for a pause, or is overloaded.
+type hookLaterError struct {
 	Err   error
 	After time.Duration // 0 if the target does not say how long
 }
 
-func (e *HookLaterError) Error() string { return e.Err.Error() }
-func (e *HookLaterError) Unwrap() error { return e.Err }
+func (e *hookLaterError) Error() string { return e.Err.Error() }
+func (e *hookLaterError) Unwrap() error { return e.Err }
 
 const (
 	// timeout is how long a target may take for one message.
@@ -123,9 +123,9 @@ func (w *Webhook) Send(ctx context.Context, m HookMessage) error {
 	after := retryAfter(res.Header, time.Now())
 	switch status := res.StatusCode; {
 	case status == http.StatusGone:
-		return fmt.Errorf("%w: %w", ErrHookGone, err)
+		return fmt.Errorf("%w: %w", errHookGone, err)
 	case after > 0, status == http.StatusTooManyRequests, status == http.StatusBadGateway, status == http.StatusGatewayTimeout:
-		return &HookLaterError{err, after}
+		return &hookLaterError{err, after}
 	}
 	return err
 }

@@ -70,7 +70,7 @@ func TestWebhook(t *testing.T) {
 	}
 
 	status, header = http.StatusServiceUnavailable, http.Header{"Retry-After": {"90"}}
-	later, is := errors.AsType[*HookLaterError](hook.Send(t.Context(), HookMessage{"7-1", nil}))
+	later, is := errors.AsType[*hookLaterError](hook.Send(t.Context(), HookMessage{"7-1", nil}))
 	if !is || later.After != 90*time.Second || !strings.Contains(later.Error(), "503") {
 		t.Errorf("%v, want it later", later)
 	}
@@ -149,9 +149,9 @@ func TestAnswersThatAskForAPauseOrAnEnd(t *testing.T) {
 			t.Fatal(err)
 		}
 		err, got := hook.Send(t.Context(), HookMessage{ID: "1"}), "failed"
-		if later, is := errors.AsType[*HookLaterError](err); is {
+		if later, is := errors.AsType[*hookLaterError](err); is {
 			got = later.After.String()
-		} else if errors.Is(err, ErrHookGone) {
+		} else if errors.Is(err, errHookGone) {
 			got = "gone"
 		}
 		if err == nil || got != tc.want {

@@ -57,7 +57,7 @@ func TestAFollowerThatLagsForbidsNoData(t *testing.T) {
 	r := httptest.NewRequestWithContext(t.Context(), "GET", "/v1/blobs/"+digestOf("1,2\n3,4\n"), nil)
 	r.Header.Set("Authorization", "Bearer "+join)
 	w := httptest.NewRecorder()
-	if s.Handler().ServeHTTP(w, r); w.Code != http.StatusTeapot {
+	if s.handler().ServeHTTP(w, r); w.Code != http.StatusTeapot {
 		t.Errorf("%d %s, want the leader to answer", w.Code, w.Body)
 	}
 }
@@ -99,7 +99,7 @@ func TestARestartedCoordinatorRefusesNoValidToken(t *testing.T) {
 		r := httptest.NewRequestWithContext(t.Context(), "GET", path, nil)
 		r.Header.Set("Authorization", "Bearer "+secret)
 		w := httptest.NewRecorder()
-		s.Handler().ServeHTTP(w, r)
+		s.handler().ServeHTTP(w, r)
 		return w.Code
 	}
 	for _, path := range []string{"/v1/blobs/" + digestOf("any"), "/v1/watch", "/v1/experiments?consistency=stale", "/metrics"} {
@@ -111,7 +111,7 @@ func TestARestartedCoordinatorRefusesNoValidToken(t *testing.T) {
 		t.Errorf("a wrong token: %d, want 401", got)
 	}
 
-	behind, current := httptest.NewServer(s.Handler()), httptest.NewServer(leader.Handler())
+	behind, current := httptest.NewServer(s.handler()), httptest.NewServer(leader.handler())
 	defer behind.Close()
 	defer current.Close()
 	client, err := api.New(api.Config{Endpoints: []string{behind.URL, current.URL}, Token: reader})

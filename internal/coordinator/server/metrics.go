@@ -185,7 +185,7 @@ func (c *collector) Collect(out chan<- prometheus.Metric) {
 		if len(f.Losses) > 0 {
 			gauge(loss, f.Losses[len(f.Losses)-1], e.Name)
 		}
-		if trend, known := f.Trend(); known {
+		if trend, known := f.trend(); known {
 			gauge(lossTrend, trend, e.Name)
 		}
 		for _, kind := range f.Troubles {

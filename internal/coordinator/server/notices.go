@@ -286,14 +286,14 @@ func (p *notifier) note(ctx context.Context, r sent) {
 		return
 	case ctx.Err() != nil:
 		return
-	case errors.Is(r.err, ErrHookGone):
+	case errors.Is(r.err, errHookGone):
 		target.gone = r.err
 		p.log.Error("this leader sends a target no more messages: remove or correct its --webhook", "target", name, "error", r.err)
 		return
 	}
 	now, pause := time.Now(), backoff(t.failed)
 	t.next = now.Add(pause + rand.N(pause/4)) // different pauses, so that not all failed messages are sent at the same moment
-	if later, is := errors.AsType[*HookLaterError](r.err); is {
+	if later, is := errors.AsType[*hookLaterError](r.err); is {
 		rest := max(backoff(target.throttled), min(later.After, p.Life))
 		target.throttled++
 		pause = max(pause, rest)
@@ -320,15 +320,15 @@ func (p *notifier) apply(ctx context.Context, exp ledger.ID, cmd ledger.Command)
 	return errors.Join(err, out.Err)
 }
 
-// News is the webhook payload: the JSON body of a notification.
-type News struct {
+// news is the webhook payload: the JSON body of a notification.
+type news struct {
 	Type      string    `json:"type"` // "experiment." and the phase
 	Timestamp time.Time `json:"timestamp"`
-	Data      NewsData  `json:"data"`
+	Data      newsData  `json:"data"`
 }
 
-// NewsData describes the experiment at the time of the notice.
-type NewsData struct {
+// newsData describes the experiment at the time of the notice.
+type newsData struct {
 	Cluster string            `json:"cluster"`
 	Name    string            `json:"name"`
 	UID     string            `json:"uid"`
@@ -346,7 +346,7 @@ func (p *notifier) write(n ledger.Notice) HookMessage {
 	for _, l := range n.Labels {
 		labels[l.Key] = l.Value
 	}
-	body, err := json.Marshal(News{"experiment." + n.Phase.String(), n.At, NewsData{
+	body, err := json.Marshal(news{"experiment." + n.Phase.String(), n.At, newsData{
 		Cluster: p.cluster, Name: n.Name, UID: n.Exp.String(), Owner: n.Owner, Labels: labels, Phase: n.Phase.String(), Message: strings.TrimSpace(n.Message), Step: n.Step, Steps: n.Steps,
 	}})
 	if err != nil {

@@ -26,7 +26,7 @@ type receiver struct {
 	mu    sync.Mutex
 	err   error
 	tries []time.Time
-	got   []News
+	got   []news
 	ids   map[string]int
 }
 
@@ -39,7 +39,7 @@ func (r *receiver) Send(_ context.Context, m HookMessage) error {
 	if r.err != nil {
 		return r.err
 	}
-	var news News
+	var news news
 	if err := json.Unmarshal(m.Body, &news); err != nil {
 		return err
 	}
@@ -185,7 +185,7 @@ func pow3(n int) int {
 func TestNoticesComeLaterWhereThatIsAskedFor(t *testing.T) {
 	noticeTest(t, func(s *stage, r *receiver, n Notices) {
 		defer s.delivers(n)()
-		r.breaks(&HookLaterError{Err: errors.New("it answers 429"), After: 10 * time.Minute})
+		r.breaks(&hookLaterError{Err: errors.New("it answers 429"), After: 10 * time.Minute})
 		s.finish("good", ledger.Completed)
 		time.Sleep(time.Second)
 		r.breaks(nil)
@@ -203,7 +203,7 @@ func TestAPauseIsThatOfTheTarget(t *testing.T) {
 			other := &receiver{}
 			n.Targets = append(n.Targets, other)
 			defer s.delivers(n)()
-			r.breaks(&HookLaterError{Err: errors.New("it answers 429"), After: asked})
+			r.breaks(&hookLaterError{Err: errors.New("it answers 429"), After: asked})
 			s.finish("one", ledger.Completed)
 			time.Sleep(time.Second)
 			r.breaks(nil)
@@ -222,7 +222,7 @@ type choking struct{ *receiver }
 
 func (c choking) Send(ctx context.Context, m HookMessage) error {
 	if strings.Contains(string(m.Body), `"name":"one"`) {
-		return &HookLaterError{Err: errors.New("it answers 502")}
+		return &hookLaterError{Err: errors.New("it answers 502")}
 	}
 	return c.receiver.Send(ctx, m)
 }
@@ -244,7 +244,7 @@ func TestATargetThatIsGone(t *testing.T) {
 		other := &receiver{}
 		n.Targets = append(n.Targets, other)
 		defer s.delivers(n)()
-		r.breaks(ErrHookGone)
+		r.breaks(errHookGone)
 		for _, name := range []string{"one", "two"} {
 			s.finish(name, ledger.Completed)
 			time.Sleep(time.Hour)
@@ -305,13 +305,13 @@ func TestNoticesNobodyWants(t *testing.T) {
 type endpoint struct {
 	up    atomic.Bool
 	tried chan struct{} // has one element after a refusal
-	got   chan News
+	got   chan news
 	url   string
 	file  string // with the secret
 }
 
 func newEndpoint(t *testing.T) *endpoint {
-	e := &endpoint{tried: make(chan struct{}, 1), got: make(chan News, 10), file: filepath.Join(t.TempDir(), "secret")}
+	e := &endpoint{tried: make(chan struct{}, 1), got: make(chan news, 10), file: filepath.Join(t.TempDir(), "secret")}
 	srv := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !e.up.Load() {
 			w.WriteHeader(http.StatusBadGateway)
@@ -321,7 +321,7 @@ func newEndpoint(t *testing.T) *endpoint {
 			}
 			return
 		}
-		var news News
+		var news news
 		if err := json.NewDecoder(r.Body).Decode(&news); err != nil || !strings.HasPrefix(r.Header.Get("Webhook-Signature"), "v1,") {
 			t.Errorf("%v, %v", err, r.Header)
 		}

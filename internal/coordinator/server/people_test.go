@@ -272,7 +272,7 @@ func TestAuditLogHasTheSubject(t *testing.T) {
 	defer b.mu.Unlock()
 	var got []string
 	for line := range strings.Lines(b.text.String()) {
-		var d Deed
+		var d deed
 		if err := json.Unmarshal([]byte(line), &d); err != nil {
 			t.Fatal(err)
 		}

@@ -94,7 +94,7 @@ func (d *drivers) Metrics(id ledger.ID, from int64) (lines [][]byte, more <-chan
 	}
 }
 
-// Records implements [Historian].
+// Records implements [historian].
 func (d *drivers) Records(ctx context.Context, exp ledger.Experiment, from int64) (lines [][]byte, more <-chan struct{}, err error) {
 	h, err := d.historyAfter(ctx, exp, from)
 	if h == nil || err != nil {
@@ -107,7 +107,7 @@ func (d *drivers) Records(ctx context.Context, exp ledger.Experiment, from int64
 	return lines, more, err
 }
 
-// Before implements [Tailer].
+// Before implements [tailer].
 func (d *drivers) Before(ctx context.Context, exp ledger.Experiment, n int) (int64, error) {
 	h, err := d.historyAfter(ctx, exp, -1)
 	if err != nil {

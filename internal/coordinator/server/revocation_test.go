@@ -149,7 +149,7 @@ func TestTransfersEndWithTheirToken(t *testing.T) {
 	content := strings.Repeat("weights ", 1<<15)
 	serve := func(c *tested, w http.ResponseWriter, r *http.Request, secret string) {
 		r.Header.Set("Authorization", "Bearer "+secret)
-		c.Handler().ServeHTTP(w, r)
+		c.handler().ServeHTTP(w, r)
 	}
 	t.Run("a download", func(t *testing.T) {
 		eachEnding(t, func(t *testing.T, c *tested, secret string, end func()) {
@@ -251,7 +251,7 @@ func TestACoordinatorThatIsCutOffAcceptsNoTokenUntilItIsRecovered(t *testing.T) 
 	}}
 	r := httptest.NewRequest("GET", "/v1/blobs/"+digestOf(rows), nil)
 	r.Header.Set("Authorization", "Bearer "+secret)
-	if follower.Handler().ServeHTTP(download, r); download.Code != http.StatusOK || download.Body.Len() >= len(rows) {
+	if follower.handler().ServeHTTP(download, r); download.Code != http.StatusOK || download.Body.Len() >= len(rows) {
 		t.Errorf("a download in progress: status %d with %d of %d bytes, want it broken off", download.Code, download.Body.Len(), len(rows))
 	}
 	for _, path := range append(answeredByAnyone(rows), "/v1/watch", "/v1/experiments") {
@@ -316,7 +316,7 @@ func TestAFollowerThatMissedARevocationDoesNotAcceptTheToken(t *testing.T) {
 		t.Run(tc.path, func(t *testing.T) {
 			w, r := httptest.NewRecorder(), httptest.NewRequestWithContext(t.Context(), "GET", tc.path, nil)
 			r.Header.Set("Authorization", "Bearer "+tc.secret)
-			if s.Handler().ServeHTTP(w, r); w.Code != tc.want {
+			if s.handler().ServeHTTP(w, r); w.Code != tc.want {
 				t.Errorf("%d %s, want %d", w.Code, w.Body, tc.want)
 			}
 		})

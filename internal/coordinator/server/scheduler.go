@@ -21,8 +21,8 @@ type Driver interface {
 	Done() <-chan struct{}
 }
 
-// Yielder is a [Driver] that can give up replicas for another experiment.
-type Yielder interface {
+// yielder is a [Driver] that can give up replicas for another experiment.
+type yielder interface {
 	// Yield gives up the replicas, each after its shards have moved. If replicas is nil, the experiment takes a cut, stops and is queued
 	// again. Repeated calls are allowed.
 	Yield(to string, replicas []string)
@@ -48,9 +48,9 @@ type Scheduler struct {
 	pool   *pool
 }
 
-// NewScheduler makes a scheduler. start starts the driver of an admitted experiment, which ends with ctx; the experiment may already have
+// newScheduler makes a scheduler. start starts the driver of an admitted experiment, which ends with ctx; the experiment may already have
 // been paused or cancelled. A nil log is allowed.
-func NewScheduler(l Ledger, start func(ctx context.Context, exp ledger.Experiment) Driver, log *slog.Logger) *Scheduler {
+func newScheduler(l Ledger, start func(ctx context.Context, exp ledger.Experiment) Driver, log *slog.Logger) *Scheduler {
 	if log == nil {
 		log = slog.New(slog.DiscardHandler)
 	}
@@ -214,7 +214,7 @@ func (l *leadership) look(ctx context.Context) (next time.Time, err error) {
 		}
 	}
 	for _, y := range p.yield {
-		if d, can := l.drivers[y.id].(Yielder); can {
+		if d, can := l.drivers[y.id].(yielder); can {
 			d.Yield(y.to, y.replicas)
 		}
 	}

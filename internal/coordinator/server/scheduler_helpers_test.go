@@ -88,14 +88,14 @@ type puppet struct {
 	to     string
 }
 
-// Yield implements [Yielder]; the test does the rest.
+// Yield implements [yielder]; the test does the rest.
 func (p *puppet) Yield(to string, replicas []string) { p.to, p.yields = to, replicas }
 
 func (p *puppet) Done() <-chan struct{} { return p.done }
 
 func newStage(t *testing.T) *stage {
 	s := &stage{t: t, memoryLedger: &memoryLedger{state: ledger.New(), changed: make(chan struct{})}, drivers: map[string]*puppet{}}
-	s.Scheduler = NewScheduler(s.memoryLedger, s.drive, nil)
+	s.Scheduler = newScheduler(s.memoryLedger, s.drive, nil)
 	s.do(ledger.ID{}, ledger.ClusterInit{Cluster: ledger.ID{1}, Secret: [32]byte{2}})
 	for _, name := range []string{"n1", "n2", "n3"} {
 		s.do(ledger.ID{}, ledger.NodePut{Name: name, NATS: "nats://" + strings.TrimSuffix(name, "3") + ":4222"})

@@ -83,20 +83,20 @@ type Work interface {
 	Pool() []api.PoolReplica
 }
 
-// Attendant is a [Work] that records what replicas do before they can start.
-type Attendant interface {
+// attendant is a [Work] that records what replicas do before they can start.
+type attendant interface {
 	Prepares(p api.Preparing) error
 }
 
-// Historian is a [Work] that may have too many records for one answer.
-type Historian interface {
+// historian is a [Work] that may have too many records for one answer.
+type historian interface {
 	// Records returns records after a step, oldest first, each as a line of JSON without its newline. They may not be all, but there are
 	// some if any exist. The channel is closed when there are more; nil: never.
 	Records(ctx context.Context, exp ledger.Experiment, from int64) (lines [][]byte, more <-chan struct{}, err error)
 }
 
-// Tailer is a [Work] that finds the end of a long history without reading all of it.
-type Tailer interface {
+// tailer is a [Work] that finds the end of a long history without reading all of it.
+type tailer interface {
 	// Before returns the step after which there are the last n records of an experiment; −1 if there are no more than n.
 	Before(ctx context.Context, exp ledger.Experiment, n int) (step int64, err error)
 }
@@ -127,8 +127,8 @@ type Facts struct {
 // trendOver is the number of records whose mean loss is compared with the same number before them.
 const trendOver = 10
 
-// Trend returns how the loss has changed recently; false if too little is known.
-func (f Facts) Trend() (float64, bool) {
+// trend returns how the loss has changed recently; false if too little is known.
+func (f Facts) trend() (float64, bool) {
 	if len(f.Losses) < 2*trendOver {
 		return 0, false
 	}

@@ -198,7 +198,7 @@ func (c *assembly) open(ctx context.Context) (err error) {
 		metrics: filepath.Join(cfg.Consensus.DataDir, "metrics"), log: cfg.Log}
 	drivers := newDrivers(at)
 	c.drivers = drivers
-	scheduler := NewScheduler(c.node, drivers.start, cfg.Log)
+	scheduler := newScheduler(c.node, drivers.start, cfg.Log)
 	scheduler.name = cfg.Consensus.Name
 	scheduler.Preempt = cfg.Preempt
 	c.server, err = New(Options{
@@ -272,8 +272,8 @@ type work struct {
 }
 
 var (
-	_ Historian = work{}
-	_ Tailer    = work{}
+	_ historian = work{}
+	_ tailer    = work{}
 )
 
 // Lead implements [Work].
@@ -299,9 +299,9 @@ func (w work) Drain(ctx context.Context, exp ledger.ID, replica string) error {
 // run serves until ctx ends or a part fails, see limitShutdown.
 func (c *assembly) run(ctx context.Context, ending chan<- error) error {
 	c.failed = make(chan error, 2)
-	c.node.Handle("/v1/", c.server.PeerHandler())
+	c.node.Handle("/v1/", c.server.peerHandler())
 	c.node.Handle("POST "+formerPath+"{uid}", c.drivers)
-	c.serve(c.api, c.server.Handler(), c.cfg.TLS)
+	c.serve(c.api, c.server.handler(), c.cfg.TLS)
 	if c.admin != nil {
 		c.serve(c.admin, c.server.adminHandler(), nil)
 	}

@@ -40,7 +40,7 @@ type Options struct {
 	Notices Notices // messages about experiments
 	Backups Backups // automatic backups by the leader
 
-	Audit io.Writer // gets a line for each change by a user, a [Deed] as JSON; nil for none
+	Audit io.Writer // gets a line for each change by a user, a [deed] as JSON; nil for none
 
 	KeepEnded time.Duration // how long ended experiments are kept, unless they have their own time; 0: for ever
 
@@ -147,8 +147,8 @@ func (s *Server) Close() {
 // cannot set this header or consensus.ForwardedBy, see Handler.
 const byOwner = "Kelvin-Owner"
 
-// Handler returns the handler for clients.
-func (s *Server) Handler() http.Handler {
+// handler returns the handler for clients.
+func (s *Server) handler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		r.Header.Del(consensus.ForwardedBy)
 		r.Header.Del(byOwner)
@@ -156,8 +156,8 @@ func (s *Server) Handler() http.Handler {
 	})
 }
 
-// PeerHandler returns the handler for requests that other coordinators forward.
-func (s *Server) PeerHandler() http.Handler {
+// peerHandler returns the handler for requests that other coordinators forward.
+func (s *Server) peerHandler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == readIndexPath {
 			s.serveReadIndex(w, r)

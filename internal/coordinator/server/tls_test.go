@@ -19,7 +19,7 @@ func TestOverHTTP2(t *testing.T) {
 	protocols := make(chan int, 100)
 	srv := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		protocols <- r.ProtoMajor
-		c.Handler().ServeHTTP(w, r)
+		c.handler().ServeHTTP(w, r)
 	}))
 	srv.EnableHTTP2 = true
 	srv.StartTLS()

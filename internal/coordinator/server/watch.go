@@ -191,7 +191,7 @@ func (c *call) followMetrics() (any, error) {
 	}
 	defer leave()
 	if tail >= 0 {
-		if h, is := c.work.(Tailer); is {
+		if h, is := c.work.(tailer); is {
 			after, err := h.Before(c.r.Context(), e, int(tail))
 			if err != nil {
 				return nil, err
@@ -243,7 +243,7 @@ func (c *call) followMetrics() (any, error) {
 
 // records returns some records after a step, if there are any.
 func (c *call) records(e ledger.Experiment, from int64) (lines [][]byte, more <-chan struct{}, err error) {
-	if h, is := c.work.(Historian); is {
+	if h, is := c.work.(historian); is {
 		return h.Records(c.r.Context(), e, from)
 	}
 	lines, more = c.work.Metrics(e.ID, from)

@@ -79,8 +79,8 @@ func (c *Column) Weights(k, u int) (fields, couplings []float64) {
 	return c.Fields[k*c.Size():][:c.Size()], c.Couplings[u*c.Size():][:c.Size()]
 }
 
-// Total returns the normaliser of P(· | u, k).
-func (c *Column) Total(k, u int) (sum float64) {
+// total returns the normaliser of P(· | u, k).
+func (c *Column) total(k, u int) (sum float64) {
 	fields, couplings := c.Weights(k, u)
 	for v, field := range fields {
 		sum += float64(field * couplings[v])
@@ -158,14 +158,14 @@ func (m Model) Prepared() *Model {
 	for i, c := range m.Columns {
 		for k := range components {
 			if c.Parent == Root {
-				logTotal := math.Log(c.Total(k, 0))
+				logTotal := math.Log(c.total(k, 0))
 				for v := range c.Size() {
 					m.unary[i][v*components+k] -= logTotal
 				}
 				continue
 			}
 			for u := range c.parentSize() {
-				m.unary[c.Parent][u*components+k] -= math.Log(c.Total(k, u))
+				m.unary[c.Parent][u*components+k] -= math.Log(c.total(k, u))
 			}
 		}
 	}
@@ -265,7 +265,7 @@ func (m *Model) Marginals(weights []float64) [][]float64 {
 			within[i] = make([]float64, c.Size())
 			for u, mass := range parent {
 				fields, couplings := c.Weights(k, u)
-				mass /= c.Total(k, u)
+				mass /= c.total(k, u)
 				for v, field := range fields {
 					p := float64(mass * field * couplings[v])
 					within[i][v] += p

@@ -208,7 +208,7 @@ func (m *Model) Maximised(rows *Rows, masses [][]float64, kept []int, prior floa
 			if c.Parent != Root {
 				parent = masses[c.Parent][from*len(pairs):][:len(pairs)]
 			}
-			weight := func(u int) float64 { return (parent[u] + float64(prior*parentShares[u])) / c.Total(k, u) }
+			weight := func(u int) float64 { return (parent[u] + float64(prior*parentShares[u])) / c.total(k, u) }
 			fields, _ := c.Weights(k, 0)
 			clear(expected)
 			for u := range parent {

@@ -62,13 +62,13 @@ func (g *Given) likelihood(i, u int) float64 {
 	c := &g.model.Columns[i]
 	fields, couplings := c.Weights(g.component, u)
 	if v := g.known[i]; v != Unknown {
-		return fields[v] * couplings[v] / c.Total(g.component, u)
+		return fields[v] * couplings[v] / c.total(g.component, u)
 	}
 	sum := 0.0
 	for v, below := range g.below[i] {
 		sum += float64(fields[v] * couplings[v] * below)
 	}
-	return sum / c.Total(g.component, u)
+	return sum / c.total(g.component, u)
 }
 
 // Draw writes a state [Dim] with the given real coordinates, and exact draws of the discrete ones.

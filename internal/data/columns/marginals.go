@@ -32,7 +32,7 @@ func MeasureMarginal(values []float64, isCategory bool) Marginal {
 	sorted := slices.Sorted(slices.Values(values))
 	c := Marginal{IsCategory: isCategory}
 	if isCategory {
-		for value := range min(int(sorted[len(sorted)-1]), MaxTreeCategories-1) {
+		for value := range min(int(sorted[len(sorted)-1]), maxTreeCategories-1) {
 			c.Thresholds = append(c.Thresholds, float64(value)+0.5)
 		}
 	} else {

@@ -103,8 +103,8 @@ func (e *Ensemble) Prepare(columns int) error {
 			if n.Right != 0 && (n.Right <= at+1 || n.Right >= len(t) || n.Column < 0 || n.Column >= columns) {
 				return fmt.Errorf("trees[%d][%d]: column %d and right %d, want a column below %d, and a later node than the next", i, at, n.Column, n.Right, columns)
 			}
-			if slices.ContainsFunc(n.Categories, func(v int) bool { return v < 0 || v >= MaxTreeCategories }) {
-				return fmt.Errorf("trees[%d][%d].categories: %v, want 0 to %d", i, at, n.Categories, MaxTreeCategories-1)
+			if slices.ContainsFunc(n.Categories, func(v int) bool { return v < 0 || v >= maxTreeCategories }) {
+				return fmt.Errorf("trees[%d][%d].categories: %v, want 0 to %d", i, at, n.Categories, maxTreeCategories-1)
 			}
 		}
 	}

@@ -19,11 +19,11 @@ type step struct {
 	column, mask int32
 }
 
-// MaxTreeCategories is the number of values that a split by a category can tell apart. Later ones count as the last.
-const MaxTreeCategories = 256
+// maxTreeCategories is the number of values that a split by a category can tell apart. Later ones count as the last.
+const maxTreeCategories = 256
 
 // valueMask has a bit for each value of a category.
-type valueMask [MaxTreeCategories / 64]uint64
+type valueMask [maxTreeCategories / 64]uint64
 
 // newLayout returns the layout of valid trees.
 func newLayout(trees []Tree) layout {
@@ -63,7 +63,7 @@ func category(cell float64) uint8 {
 	if !(cell > 0) {
 		return 0
 	}
-	return uint8(min(cell, MaxTreeCategories-1))
+	return uint8(min(cell, maxTreeCategories-1))
 }
 
 // sum returns the sum of the trees at a row.

@@ -92,8 +92,8 @@ func (r *Record) IsChance(known, equal, n int) bool {
 	return float64(known) < nearlyAll*float64(r.Rows) && float64(known) <= margin*float64(equal)*max(1, float64(r.Rows)/float64(n))
 }
 
-// Sum returns the sum of the keys of a part, for [Record.Test] and [Record.Validation].
-func Sum(keys []uint64) (sum uint64) {
+// sum returns the sum of the keys of a part, for [Record.Test] and [Record.Validation].
+func sum(keys []uint64) (sum uint64) {
 	for _, key := range keys {
 		sum += key
 	}
@@ -122,17 +122,17 @@ func (r *Record) After(layout uint64, train, validation, test []uint64) *Record 
 		}
 	}
 	if r.Allows(Tested, test) {
-		out.Test = Sum(test)
+		out.Test = sum(test)
 	}
 	if r.Allows(Validated, validation) {
-		out.Validation = Sum(validation)
+		out.Validation = sum(validation)
 	}
 	return out
 }
 
 // Allows reports whether all rows with some keys can have the use Tested or Validated again.
 func (r *Record) Allows(use Use, keys []uint64) bool {
-	if sum := Sum(keys); sum == r.Test || use == Validated && sum == r.Validation {
+	if sum := sum(keys); sum == r.Test || use == Validated && sum == r.Validation {
 		return true
 	}
 	return !slices.ContainsFunc(r.Uses(keys), func(was Use) bool { return was > use })
@@ -152,5 +152,5 @@ type Split struct {
 func (r *Record) HasLearnt(keys []uint64) bool {
 	const maxShare, spare = 50, 2
 	learnt := len(slices.DeleteFunc(r.Uses(keys), func(use Use) bool { return use <= Tested }))
-	return Sum(keys) != r.Test && learnt > len(keys)/maxShare+min(spare, len(keys)/2)
+	return sum(keys) != r.Test && learnt > len(keys)/maxShare+min(spare, len(keys)/2)
 }

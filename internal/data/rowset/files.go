@@ -21,8 +21,8 @@ import (
 // The files of a folder or a pattern are in the order of their names, in which numbers count by their value: part-9 comes before part-10.
 // The order depends neither on the locale nor on the file system.
 
-// MaxFiles is the largest number of files. Each may be mapped, and Linux allows a process 65,530 mappings (vm.max_map_count).
-const MaxFiles = 50_000
+// maxFiles is the largest number of files. Each may be mapped, and Linux allows a process 65,530 mappings (vm.max_map_count).
+const maxFiles = 50_000
 
 // List returns the path that stands for several paths: their list in JSON.
 func List(paths []string) string {
@@ -114,8 +114,8 @@ func FindFiles(path string, skip func(name string) bool) ([]string, error) {
 		}
 		files = append(files, more...)
 	}
-	if len(files) > MaxFiles {
-		return nil, fmt.Errorf("%s: %d files, want at most %d: join them into larger ones", paths[0], len(files), MaxFiles)
+	if len(files) > maxFiles {
+		return nil, fmt.Errorf("%s: %d files, want at most %d: join them into larger ones", paths[0], len(files), maxFiles)
 	}
 	seen := map[string]bool{}
 	for _, file := range files {

@@ -27,7 +27,7 @@ func (s *Set) Keeps(row []float64) bool { return s.Rejecting(row) == nil }
 
 // Rejecting returns the indices of the rules by which a sample is rejected.
 func (s *Set) Rejecting(row []float64) []int {
-	broken := slices.DeleteFunc(s.Broken(row), func(i int) bool { return !s.Rules[i].Restricts() })
+	broken := slices.DeleteFunc(s.Broken(row), func(i int) bool { return !s.Rules[i].restricts() })
 	if len(broken) == 0 {
 		return nil
 	}
@@ -47,7 +47,7 @@ func (s *Set) Emptied(row []float64) (columns []int) {
 // Concerns reports whether a draw of the cells that a row lacks can break a rule.
 func (s *Set) Concerns(row []float64) bool {
 	return slices.ContainsFunc(s.All(), func(r Rule) bool {
-		return !r.checks(row) && (r.Restricts() || !math.IsNaN(row[r.Target]))
+		return !r.checks(row) && (r.restricts() || !math.IsNaN(row[r.Target]))
 	})
 }
 

@@ -131,12 +131,12 @@ func (s *Set) Texts() (texts []string) {
 	return texts
 }
 
-// Restricts reports whether a complete row with computed cells can break the rule.
-func (r *Rule) Restricts() bool { return !r.Derives && r.Kind != Empty }
+// restricts reports whether a complete row with computed cells can break the rule.
+func (r *Rule) restricts() bool { return !r.Derives && r.Kind != Empty }
 
 // Restricts reports whether samples need rejection.
 func (s *Set) Restricts() bool {
-	return slices.ContainsFunc(s.All(), func(r Rule) bool { return r.Restricts() })
+	return slices.ContainsFunc(s.All(), func(r Rule) bool { return r.restricts() })
 }
 
 // Row converts numbers with an indicator for each value of a category, [dim], to a row. gaps [dim] marks missing ones, and may be nil.

@@ -142,7 +142,7 @@ func (b *rows) leaveOutIdentifiers(keep []bool, filled []int) error {
 	return nil
 }
 
-func (b *rows) suggest(k Keys) { b.advice = b.advice.And(k) }
+func (b *rows) suggest(k Keys) { b.advice = b.advice.and(k) }
 
 // leaving tells, for a message, how to leave out columns.
 func (b *rows) leaving(names []string) string {

@@ -81,8 +81,8 @@ func yaml(s string) string {
 	return strconv.QuoteToGraphic(s)
 }
 
-// And returns both sets of keys together; if both have a key, that of more is used.
-func (k Keys) And(more Keys) Keys {
+// and returns both sets of keys together; if both have a key, that of more is used.
+func (k Keys) and(more Keys) Keys {
 	out := k
 	if more.Header != nil {
 		out.Header = more.Header
@@ -113,7 +113,7 @@ func (k Keys) And(more Keys) Keys {
 // With returns the options with the keys applied.
 func (o Options) With(k Keys) Options {
 	had := Keys{Header: o.Header, Skip: o.Skip, Separator: o.Separator, Decimal: o.Decimal, Encoding: o.Encoding, Columns: o.Columns, LeaveOut: o.LeaveOut, Labels: o.Labels, Missing: o.Missing, MissingValues: o.MissingValues}
-	all := had.And(k)
+	all := had.and(k)
 	o.Header, o.Skip, o.Separator, o.Decimal, o.Encoding = all.Header, all.Skip, all.Separator, all.Decimal, all.Encoding
 	o.Columns, o.LeaveOut, o.Labels, o.Missing, o.MissingValues = all.Columns, all.LeaveOut, all.Labels, all.Missing, all.MissingValues
 	o.Discrete, o.Words = o.Discrete || k.States != "", o.Words || k.States == "categorical"
@@ -137,8 +137,8 @@ func (o Options) without(names ...string) Keys {
 	return Keys{Columns: left}
 }
 
-// Refusal is the error for a table that cannot be read.
-type Refusal struct {
+// refusal is the error for a table that cannot be read.
+type refusal struct {
 	At      string // the file, and the place in it
 	Problem string // what is wrong there
 	Way     Keys   // the keys that solve the problem; none if the file itself must be corrected
@@ -150,10 +150,10 @@ type Refusal struct {
 }
 
 // Unwrap returns the [usertext.Error] of bytes that are no text, and nil for other refusals.
-func (r *Refusal) Unwrap() error { return r.cause }
+func (r *refusal) Unwrap() error { return r.cause }
 
 // Error returns one line: the place, the problem, and the solution.
-func (r *Refusal) Error() string {
+func (r *refusal) Error() string {
 	out := r.At + ": " + r.Problem
 	if !r.Way.None() {
 		out += "; " + r.Way.String()
@@ -170,41 +170,41 @@ func (r *Refusal) Error() string {
 // Advise finds the keys with which a refused table can be read: it adds those that each refusal names, one refusal after the other. again
 // reads the table with the given keys. The error is the first refusal with all these keys, or the one that no key can solve.
 func Advise(err error, again func(Keys) error) error {
-	first, ok := errors.AsType[*Refusal](err)
+	first, ok := errors.AsType[*refusal](err)
 	if !ok || first.Way.None() {
 		return err
 	}
 	way := first.Way
 	for range 40 {
-		next, ok := errors.AsType[*Refusal](again(way))
+		next, ok := errors.AsType[*refusal](again(way))
 		if !ok {
 			break
 		}
 		if next.nothing { // this solution does not work
-			return &Refusal{At: first.At, Problem: first.Problem, Else: first.Else}
+			return &refusal{At: first.At, Problem: first.Problem, Else: first.Else}
 		}
 		if next.Way.None() {
 			return next
 		}
-		both := way.And(next.Way)
+		both := way.and(next.Way)
 		if both.String() == way.String() { // no new key
-			return &Refusal{At: next.At, Problem: next.Problem, Else: next.Else}
+			return &refusal{At: next.At, Problem: next.Problem, Else: next.Else}
 		}
 		way = both
 	}
 	if way.String() == first.Way.String() {
 		return err
 	}
-	return &Refusal{At: first.At, Problem: first.Problem, Way: way, Does: "read the table", Else: first.Else}
+	return &refusal{At: first.At, Problem: first.Problem, Way: way, Does: "read the table", Else: first.Else}
 }
 
 // noData returns the refusal of a table without data.
-func noData(at string, format string, args ...any) *Refusal {
+func noData(at string, format string, args ...any) *refusal {
 	out := refuse(at, Keys{}, format, args...)
 	out.nothing = true
 	return out
 }
 
-func refuse(at string, way Keys, format string, args ...any) *Refusal {
-	return &Refusal{At: at, Problem: fmt.Sprintf(format, args...), Way: way}
+func refuse(at string, way Keys, format string, args ...any) *refusal {
+	return &refusal{At: at, Problem: fmt.Sprintf(format, args...), Way: way}
 }

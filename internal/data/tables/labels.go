@@ -89,7 +89,7 @@ func (l *labels) number() (numbers []int, names []string, err error) {
 		for i, code := range l.rowsOf {
 			numbers[i] = values[code]
 		}
-		numbers, names = Renumber(numbers)
+		numbers, names = renumber(numbers)
 		if len(names) == 1 {
 			l.rows.note("the only label, %s, is class 0", names[0])
 		} else if names != nil {
@@ -117,9 +117,9 @@ func (l *labels) number() (numbers []int, names []string, err error) {
 	return numbers, names, nil
 }
 
-// Renumber changes labels to 0, 1, … in their order, and returns the old ones as names. Labels that already are 0, 1, … without a gap do
+// renumber changes labels to 0, 1, … in their order, and returns the old ones as names. Labels that already are 0, 1, … without a gap do
 // not change and get no names.
-func Renumber(labels []int) (numbers []int, names []string) {
+func renumber(labels []int) (numbers []int, names []string) {
 	different := slices.Clone(labels)
 	slices.Sort(different)
 	different = slices.Compact(different)

@@ -164,7 +164,7 @@ func (b *rows) add(r lines, fields []string) error {
 	}
 	sum := b.sumIn(fields)
 	numbers, at, short := 0, len(b.data), false
-	var fault *Refusal
+	var fault *refusal
 	for _, c := range b.columns {
 		cell := ""
 		if c.field < len(fields) {
@@ -277,7 +277,7 @@ func (l lack) count() {
 }
 
 // keep stores the name of a row and, if a number is missing, why the row cannot be used.
-func (b *rows) keep(fields []string, at int, fault *Refusal) {
+func (b *rows) keep(fields []string, at int, fault *refusal) {
 	if len(b.nameFields) > 0 {
 		parts := make([]string, len(b.nameFields))
 		for i, field := range b.nameFields {
@@ -402,7 +402,7 @@ var (
 const maxMarks = 5
 
 // wrong returns the refusal for a cell, with a solution.
-func (b *rows) wrong(c *column, at, cell string, err error) *Refusal {
+func (b *rows) wrong(c *column, at, cell string, err error) *refusal {
 	if err == errWhole {
 		v, err := b.numbers.parse(cell)
 		if err != nil {

@@ -17,7 +17,7 @@ type sumRow struct {
 	row   int
 	line  int
 	lacks []lack   // its cells without a number, which matter if it is an ordinary row
-	fault *Refusal // the same for a cell that is not a number
+	fault *refusal // the same for a cell that is not a number
 	out   bool
 }
 

@@ -132,7 +132,7 @@ func Read(r io.Reader, path string, size int64, o Options) (*Table, error) {
 
 // RefuseText returns the refusal of a file whose bytes are no text in its encoding.
 func RefuseText(path string, at *usertext.Error) error {
-	return &Refusal{At: fmt.Sprintf("%s:%d", path, at.Line), Problem: at.Problem, Else: at.Remedy("data.encoding"), cause: at}
+	return &refusal{At: fmt.Sprintf("%s:%d", path, at.Line), Problem: at.Problem, Else: at.Remedy("data.encoding"), cause: at}
 }
 
 // Head describes the beginning of a table of text.

@@ -167,7 +167,7 @@ func (f *Function) OnBackend(ctx context.Context, b *backend.Backend, x []float6
 	return Values{x, energy, gradient}, err
 }
 
-// OnTape evaluates rows x [n·Dim] in float64, as the sampler of posteriors does. The error is [tape.ErrUnsuited].
+// OnTape evaluates rows x [n·Dim] in float64, as the sampler of posteriors does. The error is [tape.errUnsuited].
 func (f *Function) OnTape(x []float64) (Values, error) {
 	p, err := tape.Record(f.Dim, func(row *graph.Node) []*graph.Node {
 		return f.build(row, func(i int) *graph.Node { return graph.Const(row.Graph(), f.weights[i]) })

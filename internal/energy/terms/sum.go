@@ -36,7 +36,7 @@ func (s *Sum) Needs(batch, dim int) losses.Needs {
 	needs.Scalars, needs.Draws = slices.Clone(needs.Scalars), slices.Clone(needs.Draws)
 	for _, t := range s.Terms {
 		needs.Scalars = append(needs.Scalars, losses.Setting{Name: partPrefix + t.Name, At: t.Weight})
-		needs.Labels = needs.Labels || t.ReadsLabels()
+		needs.Labels = needs.Labels || t.readsLabels()
 		needs.Draws = append(needs.Draws, t.Draws(batch)...)
 	}
 	return needs

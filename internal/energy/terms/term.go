@@ -93,8 +93,8 @@ func TakesNegatives(content []byte, network models.Network) (bool, error) {
 	return err == nil && slices.Contains(m.Inputs(), inputNegatives), err
 }
 
-// ReadsLabels reports whether the labels are an input of the term.
-func (t *Term) ReadsLabels() bool { return slices.Contains(t.inputs, inputLabels) }
+// readsLabels reports whether the labels are an input of the term.
+func (t *Term) readsLabels() bool { return slices.Contains(t.inputs, inputLabels) }
 
 // ReadsNegatives reports whether the negatives are an input of the term.
 func (t *Term) ReadsNegatives() bool { return slices.Contains(t.inputs, inputNegatives) }

@@ -43,7 +43,7 @@ type Found struct {
 // Whole reports whether a scan is a single program, which can be joined with others. Longer scans are divided into blocks, so that the
 // compile time does not depend on their length.
 func (c *Chains) Whole() bool {
-	return len(c.blockLen) == 1 && !c.spec.Given && !c.spec.OnHost() && c.noise == nil
+	return len(c.blockLen) == 1 && !c.spec.Given && !c.spec.onHost() && c.noise == nil
 }
 
 // Scan makes one scan: it puts the states in place and makes the chain steps. first, if not nil, is a program that runs before the scan in
@@ -91,7 +91,7 @@ func (c *Chains) Scan(scan uint64, d Draw, first *programs.Program) (said []floa
 		}
 		found = append(found, out...)
 	}
-	if c.spec.OnHost() {
+	if c.spec.onHost() {
 		f, err = c.sweepOnHost(scan, d)
 		return nil, f, err
 	}
@@ -109,7 +109,7 @@ func (c *Chains) programs(scan uint64, d Draw) (all []programs.Program) {
 	if begin := c.begin(scan, d); !c.spec.Given && len(begin.In) > 1 {
 		all = append(all, begin)
 	}
-	if c.spec.OnHost() {
+	if c.spec.onHost() {
 		return all
 	}
 	if len(c.memory) > 0 {
@@ -130,8 +130,8 @@ func (c *Chains) Joined(scan uint64, d Draw, first *programs.Program) programs.P
 	return programs.Joined(all...)
 }
 
-// First returns the programs that the chains need first, so that they can be compiled ahead.
-func (c *Chains) First() []programs.Program {
+// first returns the programs that the chains need first, so that they can be compiled ahead.
+func (c *Chains) first() []programs.Program {
 	if c.indexed != nil {
 		return nil
 	}
@@ -142,7 +142,7 @@ func (c *Chains) First() []programs.Program {
 		return []programs.Program{c.Joined(0, Draw{}, nil)}
 	}
 	first := c.programs(0, Draw{})
-	if c.spec.OnHost() {
+	if c.spec.onHost() {
 		first = append(first, c.energiesOfRows())
 	}
 	return first

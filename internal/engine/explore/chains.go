@@ -75,7 +75,7 @@ func New(d programs.Device, s Spec, theta **tensors.Tensor, seed uint64, shard u
 	}
 	c.apart = c.device != d
 	c.of = c.device.Of(s.graph(base.Kind(), reference.Kind()))
-	if chosen := !c.apart && d.Backend.Chains() != d.Backend; chosen && len(s.Network.Params()) >= minDeepArrays && !s.OnHost() && s.drawnRows() < s.rows() {
+	if chosen := !c.apart && d.Backend.Chains() != d.Backend; chosen && len(s.Network.Params()) >= minDeepArrays && !s.onHost() && s.drawnRows() < s.rows() {
 		c.cut(1)
 	} else {
 		c.cut(s.blockSteps())
@@ -90,7 +90,7 @@ func (c *Chains) Backend() *backend.Backend { return c.device.Backend }
 func (c *Chains) Apart() bool { return c.apart || c.indexed != nil }
 
 // Ahead compiles the programs that the chains need first, in the background.
-func (c *Chains) Ahead() { c.device.Ahead(c.First()...) }
+func (c *Chains) Ahead() { c.device.Ahead(c.first()...) }
 
 // typical returns one chain step as a program that is only analysed, never run; it needs neither parameters nor states.
 func (c *Chains) typical() programs.Program {
@@ -102,7 +102,7 @@ func (c *Chains) typical() programs.Program {
 			return []*Node{c.noise.evaluate(n, n["live"], n["sigma"]).slope}
 		})
 	}
-	if c.spec.OnHost() {
+	if c.spec.onHost() {
 		return programs.New("energies", "", in, func(n programs.Nodes) []*Node { return []*Node{c.path(n, n.Weights(c.spec.Network)).V(n["live"])} })
 	}
 	in = append(in, programs.Shaped("beta", f32, rows), programs.Shaped("key", dtypes.Uint64, samplers.KeyShape.Dimensions...),

@@ -15,10 +15,10 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
-// OnHost reports whether the host makes the sweeps, between two calls that draw from the reference and compute the energies. It does if
+// onHost reports whether the host makes the sweeps, between two calls that draw from the reference and compute the energies. It does if
 // every site is coupled with every other, see [samplers.PairwiseSweeps]. On a GPU the sweeps are programs instead, see
 // Chains.sweepOnDevice.
-func (s Spec) OnHost() bool {
+func (s Spec) onHost() bool {
 	_, pairwise := s.Network.(*models.Pairwise)
 	return pairwise && s.Sampler.Conditional() || s.bonds != nil
 }

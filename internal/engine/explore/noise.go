@@ -364,12 +364,6 @@ func (c *NoiseChains) settling(take []float32) programs.Program {
 	})
 }
 
-// Descend draws n states from the reference and denoises them from level to level with B, without tests: ancestral sampling, as of a diffusion
-// model. It returns the states of every level of sigmas, which fall, [levels][n·dim]. They depend on the seed, number and group, not on the shard.
-func (c *NoiseChains) Descend(number uint64, group uint32, sigmas []float64, n int) ([][]float32, error) {
-	return c.DescendContext(context.Background(), number, group, sigmas, n)
-}
-
 // DescendContext is [NoiseChains.Descend], and returns the error of ctx before the next level once ctx has ended.
 func (c *NoiseChains) DescendContext(ctx context.Context, number uint64, group uint32, sigmas []float64, n int) ([][]float32, error) {
 	q, ok := c.spec.Reference.(*models.Gaussian)

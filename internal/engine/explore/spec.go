@@ -91,7 +91,7 @@ const minDeepArrays = 24
 
 // blockSteps is the most chain steps of one program.
 func (s Spec) blockSteps() int {
-	if s.OnHost() || s.drawnRows() == s.rows() { // no row makes chain steps
+	if s.onHost() || s.drawnRows() == s.rows() { // no row makes chain steps
 		return s.Sampler.Steps
 	}
 	if models.FactorsMatrices(s.Network) {
@@ -103,7 +103,7 @@ func (s Spec) blockSteps() int {
 // Gradients is the number of gradients that a scan computes for every moving row; a sweep counts as one.
 func (s Spec) Gradients() int {
 	each := 1
-	if !s.OnHost() {
+	if !s.onHost() {
 		each = s.kernel(nil, nil, nil).Gradients()
 	}
 	sweeps := 0

@@ -105,7 +105,7 @@ func (d *Descent) findHeld(gradient *Node, moments []*Node) *Node {
 	zeros := ZerosLike(gradient)
 	held := Equal(gradient, zeros)
 	if len(moments) > 0 {
-		held = LogicalAnd(held, Equal(d.rotations.ClearRotated(moments[len(moments)-1]), zeros))
+		held = LogicalAnd(held, Equal(d.rotations.clearRotated(moments[len(moments)-1]), zeros))
 	}
 	return held
 }
@@ -140,7 +140,7 @@ func (d *Descent) descended(n programs.Nodes, gradient *Node, bound func(theta *
 	gradient, norm = c.clip(d.Whitening.MapGradient(gradient))
 	n["theta"], moments = d.update(n["theta"], gradient, moments, n["hyper"], n[basesName], held)
 	if d.rotations != nil {
-		n[factorsName] = d.rotations.Accumulate(n[factorsName], gradient)
+		n[factorsName] = d.rotations.accumulate(n[factorsName], gradient)
 	}
 	for i, m := range moments {
 		n[momentName(i)] = m

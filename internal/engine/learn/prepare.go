@@ -23,7 +23,7 @@ const (
 // Prepare must precede optimizer step number step if the optimizer is SOAP, whose bases it renews when that is due, or if there is a
 // Regularisation, whose points it chooses. Otherwise it does nothing.
 func (d *Descent) Prepare(step int) (err error) {
-	if d.rotations != nil && IsRenewalDue(step) {
+	if d.rotations != nil && isRenewalDue(step) {
 		if err := d.renewBases(); err != nil {
 			return fmt.Errorf("engine: step %d: bases of soap: %w", step+1, err)
 		}

@@ -15,7 +15,7 @@ import (
 //	r := learn.NewRotations(network.Params())
 //	factors = r.Accumulate(factors, gradient)
 //	step := r.Rotate(adam(r.Rotate(gradient, bases, false)), bases, true)
-//	if learn.IsRenewalDue(step) { r.Renew(factors, bases, first, second) } // on the host
+//	if learn.isRenewalDue(step) { r.Renew(factors, bases, first, second) } // on the host
 //
 // The rotations are orthogonal, so a step is never longer than the longest one of Adam at the same rate.
 
@@ -114,8 +114,8 @@ func (r *Rotations) Identity() []float32 {
 	return bases
 }
 
-// Accumulate builds the factors [Size] after a step with a gradient [P].
-func (r *Rotations) Accumulate(factors, gradient *Node) *Node {
+// accumulate builds the factors [Size] after a step with a gradient [P].
+func (r *Rotations) accumulate(factors, gradient *Node) *Node {
 	var squares []*Node
 	for _, b := range r.blocks {
 		g := sliceMatrix(gradient, b.at, b.sides[0].length, b.sides[1].length)
@@ -152,8 +152,8 @@ func (r *Rotations) Rotate(vector, bases *Node, back bool) *Node {
 	return Concatenate(pieces, 0)
 }
 
-// ClearRotated builds a vector [P] with zeros in the matrices that are rotated.
-func (r *Rotations) ClearRotated(vector *Node) *Node {
+// clearRotated builds a vector [P] with zeros in the matrices that are rotated.
+func (r *Rotations) clearRotated(vector *Node) *Node {
 	if r == nil {
 		return vector
 	}
@@ -178,9 +178,9 @@ func contract(a *Node, axisOfA int, b *Node, axisOfB int) *Node {
 	return DotGeneral(a, []int{axisOfA}, nil, b, []int{axisOfB}, nil)
 }
 
-// IsRenewalDue reports whether the bases are renewed after so many steps. They change fastest at first, so the interval grows with the steps. It
+// isRenewalDue reports whether the bases are renewed after so many steps. They change fastest at first, so the interval grows with the steps. It
 // depends on nothing else, which gives a resumed training the same bits.
-func IsRenewalDue(steps int) bool {
+func isRenewalDue(steps int) bool {
 	if steps == 0 {
 		return false
 	}

@@ -57,7 +57,7 @@ func (r *Rotations) CountRenewalWork(steps int) (multiplyAdds float64) {
 	const regularFrom = renewalsPerDoubling * maxInterval
 	renewals := max(0, steps-regularFrom) / maxInterval
 	for step := range min(steps, regularFrom) {
-		if IsRenewalDue(step) {
+		if isRenewalDue(step) {
 			renewals++
 		}
 	}

@@ -35,7 +35,7 @@ func TestAGradientOfRankOneBecomesOneNumber(t *testing.T) {
 		}
 		return out
 	}
-	factors := run("factors", make([]float32, r.Size()), func(g, factors *Node) *Node { return r.Accumulate(factors, g) })
+	factors := run("factors", make([]float32, r.Size()), func(g, factors *Node) *Node { return r.accumulate(factors, g) })
 	bases, first, second := r.Identity(), slices.Clone(gradient), slices.Repeat([]float32{2}, len(gradient))
 	for range 2 { // Each iteration leaves the shift of the error.
 		r.Renew(factors, bases, first, second)

@@ -219,11 +219,6 @@ func (d *Descent) Files(st State) map[string][]checkpoint.Tensor {
 	return files
 }
 
-// ReadFiles is the inverse of Files.
-func (d *Descent) ReadFiles(cut *checkpoint.Cut) (State, error) {
-	return d.ReadFilesFor(cut, true)
-}
-
 // ReadFilesFor is ReadFiles for [Descent.Load]: if lead is not set, it reads only the parameters, and the cut need not have more.
 func (d *Descent) ReadFilesFor(cut *checkpoint.Cut, lead bool) (st State, err error) {
 	if st.Theta, err = d.flat(cut.Files["params"]); err != nil || !lead {

@@ -9,18 +9,18 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 )
 
-// Intervals returns the intervals, in steps, at which records are made. They affect the results of a run through the statistics for
+// intervals returns the intervals, in steps, at which records are made. They affect the results of a run through the statistics for
 // adapting the ladder, so every leader of a training must use the same.
-func Intervals(cfg *experiment.Config) []int { return []int{cfg.Train.LogEvery, cfg.Evaluate.Every} }
+func intervals(cfg *experiment.Config) []int { return []int{cfg.Train.LogEvery, cfg.Evaluate.Every} }
 
 // Recorded reports whether there is a record for a step. The last step of a training always has one.
 func Recorded(cfg *experiment.Config, step, last int) bool {
-	return step == last || slices.ContainsFunc(Intervals(cfg), func(n int) bool { return n > 0 && step%n == 0 })
+	return step == last || slices.ContainsFunc(intervals(cfg), func(n int) bool { return n > 0 && step%n == 0 })
 }
 
 // Looks returns the intervals at which a training loop needs more than reports, for which all replicas must be at the same step.
 func Looks(cfg *experiment.Config, steps int) []int {
-	out := Intervals(cfg)
+	out := intervals(cfg)
 	if cfg.Train.Frames > 0 {
 		out = append(out, FrameEvery(cfg, steps))
 	}

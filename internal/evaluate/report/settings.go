@@ -11,9 +11,9 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 )
 
-// WrittenSettings returns the keys and values of an experiment in the form of [experiment.Marshal], as in a run's folder. It does not check
+// writtenSettings returns the keys and values of an experiment in the form of [experiment.Marshal], as in a run's folder. It does not check
 // them, so that the settings of a thousand runs are read quickly.
-func WrittenSettings(text []byte) (out []dashboard.Setting) {
+func writtenSettings(text []byte) (out []dashboard.Setting) {
 	section := ""
 	for line := range strings.SplitSeq(string(text), "\n") {
 		key, value, ok := strings.Cut(line, ":")
@@ -35,7 +35,7 @@ func WrittenSettings(text []byte) (out []dashboard.Setting) {
 // SettingsMap returns the written settings by their keys.
 func SettingsMap(text []byte) map[string]string {
 	out := map[string]string{}
-	for _, s := range WrittenSettings(text) {
+	for _, s := range writtenSettings(text) {
 		out[s.Key] = s.Value
 	}
 	return out
@@ -84,5 +84,5 @@ func Settings(c *experiment.Config) []dashboard.Setting {
 	if err != nil { // cannot happen: it was written before
 		return nil
 	}
-	return WrittenSettings(text)
+	return writtenSettings(text)
 }

@@ -28,8 +28,8 @@ import (
 )
 
 const (
-	// Most is the size of the largest facts that are shared, in bytes: those of rows with some millions of numbers.
-	Most = 128 << 20
+	// most is the size of the largest facts that are shared, in bytes: those of rows with some millions of numbers.
+	most = 128 << 20
 
 	part    = 128 << 10              // bytes of facts in a message
 	again   = 200 * time.Millisecond // between two requests of a replica that fits or waits
@@ -81,7 +81,7 @@ func (b *Board) Answer(now time.Time, request []byte) ([]byte, error) {
 	}
 	if !b.done && who == b.who {
 		b.heard = now
-		if request[0] == put && at == uint64(len(b.facts)) && total <= Most && at+uint64(len(sent)) <= total { // not a repetition
+		if request[0] == put && at == uint64(len(b.facts)) && total <= most && at+uint64(len(sent)) <= total { // not a repetition
 			b.facts = append(b.facts, sent...)
 			b.done = uint64(len(b.facts)) == total
 		}
@@ -175,13 +175,13 @@ func (t *Turn) Await() (facts []byte) {
 	return nil
 }
 
-// End sends the facts if this replica has the turn. Without facts, or with more than [Most] bytes, it tells the others to fit for themselves.
+// End sends the facts if this replica has the turn. Without facts, or with more than [most] bytes, it tells the others to fit for themselves.
 func (t *Turn) End(facts []byte) {
 	if !t.Mine() {
 		return
 	}
 	t.stop()
-	if t.stop = nil; len(facts) > Most {
+	if t.stop = nil; len(facts) > most {
 		facts = nil
 	}
 	for at := 0; ; at += part {

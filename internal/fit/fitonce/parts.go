@@ -37,7 +37,7 @@ func (b *Board) answerPart(now time.Time, request []byte) []byte {
 	switch p := b.parts[key]; {
 	case p.result != nil:
 		return append([]byte{ready}, p.result...)
-	case b.partBytes+len(request) > Most:
+	case b.partBytes+len(request) > most:
 		return []byte{yours}
 	case request[0] == putPart:
 		b.parts[key] = sharedPart{result: append([]byte{}, sent...)}

@@ -14,8 +14,8 @@ import (
 
 // This file corrects a base by boosted trees, which learn to tell the rows from its draws: p(z) = q(z)·exp(g(recorded row)), normalised.
 
-// AutoTrees as [Options.Trees] allows usualTrees, or none for up to three columns, whose edges a network with waves learns better.
-const AutoTrees, usualTrees, minTreeColumns = -1, 200, 4
+// autoTrees as [Options.Trees] allows usualTrees, or none for up to three columns, whose edges a network with waves learns better.
+const autoTrees, usualTrees, minTreeColumns = -1, 200, 4
 
 const (
 	minCorrectedRows = 250 // with fewer, the held-out ones cannot show a gain
@@ -88,7 +88,7 @@ func (t *table) maxTrees(width int) int {
 	switch {
 	case len(t.Order) < minCorrectedRows:
 		return 0
-	case t.Trees == AutoTrees && width >= minTreeColumns:
+	case t.Trees == autoTrees && width >= minTreeColumns:
 		return usualTrees
 	}
 	return max(0, t.Trees)

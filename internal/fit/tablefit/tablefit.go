@@ -39,7 +39,7 @@ type Options struct {
 	// samples by default. It needs Transform, and so do the Rules that the base is to keep.
 	Refined bool
 	Rules   rules.Set
-	// Trees is the largest number of boosted trees that correct the mixture, or [AutoTrees]. It needs Transform.
+	// Trees is the largest number of boosted trees that correct the mixture, or [autoTrees]. It needs Transform.
 	Trees int
 	// Rake adds a tree for each column whose marginal distribution differs from that of the rows, where Trees allows any.
 	Rake bool

@@ -207,10 +207,10 @@ func (f *Callable) compareWithExport(b *backend.Backend, export *Callable, first
 	}
 	all := Needs{States: true, Weights: true}
 	err = f.InFloat64().compareWithDifferences(b, lists, got, all)
-	if err != nil && !errors.Is(err, ErrWrongGradient) { // It may build only in float32.
+	if err != nil && !errors.Is(err, errWrongGradient) { // It may build only in float32.
 		err = f.compareWithDifferences(b, lists, got, all)
 	}
-	if errors.Is(err, ErrWrongGradient) {
+	if errors.Is(err, errWrongGradient) {
 		return fmt.Errorf("the gradients of its file differ, with a %v", err)
 	}
 	return err

@@ -28,13 +28,13 @@ const (
 	roundingUnits  = 10   // the error of a result, in units of its last place
 )
 
-// ErrWrongGradient says that a gradient disagrees with the differences of its function.
-var ErrWrongGradient = errors.New("wrong gradient")
+// errWrongGradient says that a gradient disagrees with the differences of its function.
+var errWrongGradient = errors.New("wrong gradient")
 
 // Needs says which gradients of a function are used.
 type Needs struct{ States, Weights bool }
 
-// CheckGradient returns [ErrWrongGradient] if differences contradict GoMLX's gradient near the first weights of a seed. They respect
+// CheckGradient returns [errWrongGradient] if differences contradict GoMLX's gradient near the first weights of a seed. They respect
 // StopGradient. It is nil for a function that cannot be differentiated on a CPU, whose error its caller will meet with more context.
 func (f *Callable) CheckGradient(ctx context.Context, seed uint64, needs Needs) error {
 	switch f.Network.(type) {
@@ -51,7 +51,7 @@ func (f *Callable) CheckGradient(ctx context.Context, seed uint64, needs Needs) 
 				}
 				return typed.compareWithDifferences(b, points, found, needs)
 			})
-			if err == nil || errors.Is(err, ErrWrongGradient) {
+			if err == nil || errors.Is(err, errWrongGradient) {
 				return err
 			}
 		}
@@ -59,7 +59,7 @@ func (f *Callable) CheckGradient(ctx context.Context, seed uint64, needs Needs) 
 	return nil
 }
 
-// compareWithDifferences returns [ErrWrongGradient] if the function contradicts the gradients that were found at some points.
+// compareWithDifferences returns [errWrongGradient] if the function contradicts the gradients that were found at some points.
 func (f *Callable) compareWithDifferences(b *backend.Backend, points [][][]float64, found []outcome, needs Needs) error {
 	d, err := f.compileDifferences(b)
 	if err != nil {
@@ -174,7 +174,7 @@ func (d differences) checkPoint(point, directions, gradients [][]float64, needs 
 			if i == 0 {
 				name = "the states"
 			}
-			return fmt.Errorf("%w for %s (a slope of %.3g where central differences give %.3g)", ErrWrongGradient, name, slopes[i]/cotangentScale, central/cotangentScale)
+			return fmt.Errorf("%w for %s (a slope of %.3g where central differences give %.3g)", errWrongGradient, name, slopes[i]/cotangentScale, central/cotangentScale)
 		}
 	}
 	return nil

@@ -78,7 +78,7 @@ func TestWrongGradientsAreFound(t *testing.T) {
 		"beside StopGradient":       func(h *Node) *Node { return Mul(scaleGradient(h, -1), StopGradient(h)) },
 		"a derivative of one's own": withDerivative(Sin),
 	} {
-		if err := around(plain(f)).CheckGradient(t.Context(), 1, allGradients); !errors.Is(err, ErrWrongGradient) {
+		if err := around(plain(f)).CheckGradient(t.Context(), 1, allGradients); !errors.Is(err, errWrongGradient) {
 			t.Errorf("%s: error %v, want a wrong gradient", name, err)
 		}
 	}

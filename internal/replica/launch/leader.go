@@ -68,7 +68,7 @@ const (
 )
 
 // Lead listens for the other tasks and writes the credentials. The context that it returns ends with ctx, or with a cause that is
-// [ErrMissing], [ErrFailed], [ErrSignal] or [ErrWarned]. The caller must close the leader.
+// [ErrMissing], [ErrFailed], [errSignal] or [ErrWarned]. The caller must close the leader.
 func Lead(ctx context.Context, o Options) (_ *Leader, _ context.Context, err error) {
 	l := &Leader{opts: o, Token: rand.Text(), file: fileOf(o.Dir, o.Place), news: make(chan struct{}, 1), roster: newRoster(o.Place.Size, hostname())}
 	if old, err := readCredentials(l.file); err == nil {

@@ -20,7 +20,7 @@ func lead(t *testing.T, dir, job string) (*Leader, context.Context) {
 
 // stop closes a leader without waiting for tasks.
 func stop(l *Leader) {
-	l.end(ErrSignal)
+	l.end(errSignal)
 	l.Close()
 }
 

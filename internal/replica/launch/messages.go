@@ -16,7 +16,7 @@ var (
 	ErrMissing = errors.New("missing")                                 // tasks stay away, or the leader does
 	ErrFailed  = errors.New("cannot work")                             // a task has said why
 	ErrTaken   = errors.New("another launch")                          // it has the folder, and its variables are the same
-	ErrSignal  = fmt.Errorf("asked to end: %w", context.Canceled)      // SIGINT or SIGTERM of another task
+	errSignal  = fmt.Errorf("asked to end: %w", context.Canceled)      // SIGINT or SIGTERM of another task
 	ErrWarned  = fmt.Errorf("warned of the end: %w", context.Canceled) // the time limit is near: by the clock, or by SIGUSR1 or SIGUSR2
 )
 

@@ -71,7 +71,7 @@ func (r *roster) report(rank int, said report) error {
 	case said.Warned:
 		return ErrWarned
 	case said.Signal:
-		return ErrSignal
+		return errSignal
 	case said.Failed != "":
 		return fmt.Errorf("%s %w: %s", r.name(rank), ErrFailed, said.Failed)
 	}

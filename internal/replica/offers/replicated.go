@@ -41,11 +41,11 @@ func Offered(p *model.Model) replica.Experiment {
 
 // Replicated builds an experiment for a replica, from its resolved YAML; see [replica.Options].
 func Replicated(yaml []byte, dir string) (replica.Experiment, error) {
-	return ReplicatedOffer(replica.Offer{Experiment: yaml, Dir: dir, FitOnce: true})
+	return replicatedOffer(replica.Offer{Experiment: yaml, Dir: dir, FitOnce: true})
 }
 
-// ReplicatedOffer is Replicated for an experiment that comes with the files of its model. It also builds the sampling of a fixed energy.
-func ReplicatedOffer(offer replica.Offer) (replica.Experiment, error) {
+// replicatedOffer is Replicated for an experiment that comes with the files of its model. It also builds the sampling of a fixed energy.
+func replicatedOffer(offer replica.Offer) (replica.Experiment, error) {
 	if spec, ok := samplejob.Parse(offer.Experiment); ok {
 		return spec.Replicated(offer.Files)
 	}

@@ -298,7 +298,7 @@ func (c *Conn) reconnected() {
 
 // Request sends m and waits for the answer, until ctx ends. The answer belongs to the experiment of the connection and, if the type of m
 // is bound to a generation, to that of m. Errors, besides those of ctx: ErrNoResponders at once if nothing serves the subject,
-// ErrDisconnected, ErrClosed, ErrUnauthorized, a *StaleError, a *RemoteError with the peer's refusal, those of Decode for a damaged
+// ErrDisconnected, ErrClosed, ErrUnauthorized, a *StaleError, a *remoteError with the peer's refusal, those of Decode for a damaged
 // answer, and those of Append for m.
 func (c *Conn) Request(ctx context.Context, subject string, m Message) (Message, error) {
 	answer, err := c.request(ctx, subject, m)
@@ -351,7 +351,7 @@ func (c *Conn) request(ctx context.Context, subject string, m Message) (Message,
 func (c *Conn) checkAnswer(subject string, m, answer Message) error {
 	switch {
 	case answer.Experiment != c.experiment:
-		return c.refuse(subject, fmt.Errorf("%w: answer of %016x, want %016x", ErrExperiment, answer.Experiment, c.experiment))
+		return c.refuse(subject, fmt.Errorf("%w: answer of %016x, want %016x", errExperiment, answer.Experiment, c.experiment))
 	case answer.Type == TypeErr:
 		remote, err := decodeRemoteError(answer.Payload)
 		if err != nil {
@@ -360,7 +360,7 @@ func (c *Conn) checkAnswer(subject string, m, answer Message) error {
 		return &remote
 	case answer.Type == TypeStale:
 		return &StaleError{Message: m.Generation, Current: answer.Generation}
-	case m.Type.Bound() && answer.Generation != m.Generation:
+	case m.Type.bound() && answer.Generation != m.Generation:
 		return c.refuse(subject, &StaleError{Message: answer.Generation, Current: m.Generation})
 	}
 	return nil

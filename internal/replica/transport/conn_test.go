@@ -156,10 +156,10 @@ func TestRefusalsAreNamedAndCounted(t *testing.T) {
 	}{
 		{"old generation", "generation", ask(client, boundMessage(2)), ErrStale},
 		{"new generation", "generation", ask(client, boundMessage(4)), ErrStale},
-		{"corrupt", "checksum", send(corrupt), ErrChecksum},
+		{"corrupt", "checksum", send(corrupt), errChecksum},
 		{"oversized", "too_large", send(make([]byte, MaxMessage+1)), ErrTooLarge},
 		{"cut short", "short", send(raw[:60]), ErrShort},
-		{"not ours", "magic", send(make([]byte, HeaderSize)), ErrMagic},
+		{"not ours", "magic", send(make([]byte, HeaderSize)), errMagic},
 		{"newer version", "version", send(newer), ErrVersion},
 		{"type without a handler", "unhandled", ask(client, Message{Header: Header{Type: TypeLeave}}), ErrUnhandled},
 	} {
@@ -173,8 +173,8 @@ func TestRefusalsAreNamedAndCounted(t *testing.T) {
 			t.Errorf("after %s: %v", tc.name, err)
 		}
 	}
-	if err := ask(stranger, boundMessage(3)); !errors.Is(err, ErrExperiment) {
-		t.Errorf("other experiment: %v, want %v", err, ErrExperiment)
+	if err := ask(stranger, boundMessage(3)); !errors.Is(err, errExperiment) {
+		t.Errorf("other experiment: %v, want %v", err, errExperiment)
 	}
 	if got := server.Counts().Refused; got["generation"] != 2 || got["experiment"] != 1 || len(got) != 8 {
 		t.Errorf("refused %v, want 8 reasons", got)
@@ -230,7 +230,7 @@ func TestHandlersFailAlone(t *testing.T) {
 		if !errors.Is(err, want) {
 			t.Errorf("scan %d: %v, want %v", scan, err, want)
 		}
-		var remote *RemoteError
+		var remote *remoteError
 		if scan == 2 && (!errors.As(err, &remote) || remote.Text != "disk full") {
 			t.Errorf("%v, want the peer's words", err)
 		}

@@ -11,11 +11,11 @@ import (
 var (
 	ErrShort      = errors.New("message cut short")
 	ErrTooLarge   = errors.New("message too large")
-	ErrMagic      = errors.New("not a message of this protocol")
+	errMagic      = errors.New("not a message of this protocol")
 	ErrVersion    = errors.New("unknown protocol version")
-	ErrChecksum   = errors.New("checksum does not match")
+	errChecksum   = errors.New("checksum does not match")
 	ErrMalformed  = errors.New("malformed message")
-	ErrExperiment = errors.New("message of another experiment")
+	errExperiment = errors.New("message of another experiment")
 	ErrStale      = errors.New("message of another generation")
 	ErrUnhandled  = errors.New("nothing handles this type of message here")
 	ErrNotReady   = errors.New("not ready")
@@ -38,11 +38,11 @@ var refusals = [...]struct {
 }{
 	{"short", ErrShort},
 	{"too_large", ErrTooLarge},
-	{"magic", ErrMagic},
+	{"magic", errMagic},
 	{"version", ErrVersion},
-	{"checksum", ErrChecksum},
+	{"checksum", errChecksum},
 	{"malformed", ErrMalformed},
-	{"experiment", ErrExperiment},
+	{"experiment", errExperiment},
 	{"generation", ErrStale},
 	{"unhandled", ErrUnhandled},
 	{"not_ready", ErrNotReady},
@@ -79,12 +79,12 @@ func (e *StaleError) Error() string {
 
 func (e *StaleError) Unwrap() error { return ErrStale }
 
-// RemoteError is the answer of a peer that refused a request or failed. It unwraps to the refusal.
-type RemoteError struct {
+// remoteError is the answer of a peer that refused a request or failed. It unwraps to the refusal.
+type remoteError struct {
 	Refusal error  // one of the package's errors
 	Text    string // message from the peer
 }
 
-func (e *RemoteError) Error() string { return "peer answers: " + e.Text }
+func (e *remoteError) Error() string { return "peer answers: " + e.Text }
 
-func (e *RemoteError) Unwrap() error { return e.Refusal }
+func (e *remoteError) Unwrap() error { return e.Refusal }

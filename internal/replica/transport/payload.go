@@ -165,10 +165,10 @@ func appendRemoteError(dst []byte, err error) []byte {
 	return appendText(append(dst, byte(refusalOf(err))), string(text))
 }
 
-func decodeRemoteError(b []byte) (RemoteError, error) {
+func decodeRemoteError(b []byte) (remoteError, error) {
 	r := reader{b: b}
 	n := r.u8()
-	e := RemoteError{Text: r.text()}
+	e := remoteError{Text: r.text()}
 	if r.err == nil && int(n) >= len(refusals) {
 		r.err = fmt.Errorf("%w: refusal %d, want one below %d", ErrMalformed, n, len(refusals))
 	}

@@ -41,7 +41,7 @@ func (c *Conn) Pull(ctx context.Context, p Pull) ([]byte, error) {
 }
 
 // Stream is Pull for a blob that need not fit into memory: chunks are requested as content is read, at most 16 MiB ahead. If the blob does
-// not have the SHA-256 of its offer, reading fails with ErrChecksum before the last chunk. The caller must close content.
+// not have the SHA-256 of its offer, reading fails with errChecksum before the last chunk. The caller must close content.
 func (c *Conn) Stream(ctx context.Context, p Pull) (content io.ReadCloser, offer Offer, err error) {
 	if p.Timeout == 0 {
 		p.Timeout = 2 * hold
@@ -103,7 +103,7 @@ func (c *Conn) chunk(ctx context.Context, p Pull, i uint32) (Offer, []byte, erro
 
 // wasDamaged reports whether a message may have been changed on the way, there or back.
 func wasDamaged(err error) bool {
-	return errors.Is(err, ErrChecksum) || errors.Is(err, ErrMagic) || errors.Is(err, ErrVersion)
+	return errors.Is(err, errChecksum) || errors.Is(err, errMagic) || errors.Is(err, ErrVersion)
 }
 
 func (c *Conn) getChunk(ctx context.Context, subject string, m Message) (Offer, []byte, error) {

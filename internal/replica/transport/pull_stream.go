@@ -102,7 +102,7 @@ func (s *stream) take(part []byte) error {
 	s.digest.Write(part)
 	if len(s.ahead) == 0 {
 		if sum := [sha256.Size]byte(s.digest.Sum(nil)); sum != s.offer.Digest {
-			s.cancel(fmt.Errorf("%w: blob with SHA-256 %x, want %x", ErrChecksum, sum, s.offer.Digest))
+			s.cancel(fmt.Errorf("%w: blob with SHA-256 %x, want %x", errChecksum, sum, s.offer.Digest))
 			return s.failure()
 		}
 		s.digest = nil

@@ -139,7 +139,7 @@ func TestSourcesAreStreamed(t *testing.T) {
 		{name: "a whole source", content: want},
 		{name: "a source that cannot be opened", fails: errors.New("no disk"), want: ErrFailed},
 		{name: "a short source", content: want[:len(want)-1], want: ErrFailed},
-		{name: "a damaged source", content: append([]byte{want[0] + 1}, want[1:]...), want: ErrChecksum},
+		{name: "a damaged source", content: append([]byte{want[0] + 1}, want[1:]...), want: errChecksum},
 	} {
 		key, opened := someKey, atomic.Int32{}
 		key.Scan = uint64(i)

@@ -255,8 +255,8 @@ func TestPullGivesUp(t *testing.T) {
 	}{
 		{"another generation", ServeOptions{Handler: blobs.Handle, Gate: &gate}, ErrStale},
 		{"a blob server that fails", ServeOptions{Handler: func(context.Context, Message) (Message, error) { return Message{}, errors.New("no disk") }}, ErrFailed},
-		{"a line that damages everything", ServeOptions{Handler: func(context.Context, Message) (Message, error) { return Message{}, ErrChecksum }}, ErrChecksum},
-		{"a byte that only the digest finds", ServeOptions{Handler: chunk(func(m *Message) { m.Payload[offerSize+5] ^= 1 })}, ErrChecksum},
+		{"a line that damages everything", ServeOptions{Handler: func(context.Context, Message) (Message, error) { return Message{}, errChecksum }}, errChecksum},
+		{"a byte that only the digest finds", ServeOptions{Handler: chunk(func(m *Message) { m.Payload[offerSize+5] ^= 1 })}, errChecksum},
 		{"a chunk cut short", ServeOptions{Handler: chunk(func(m *Message) { m.Payload = m.Payload[:len(m.Payload)-1] })}, ErrMalformed},
 		{"a chunk of another blob", ServeOptions{Handler: chunk(func(m *Message) { m.Payload[20] ^= 1 })}, ErrMalformed},
 		{"the wrong chunk", ServeOptions{Handler: chunk(func(m *Message) { m.Chunk = 2 })}, ErrMalformed},

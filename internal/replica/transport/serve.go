@@ -39,7 +39,7 @@ func (g *Gate) Generation() uint64 { return g.generation.Load() }
 
 // Check returns a *StaleError if the message must be refused.
 func (g *Gate) Check(h Header) error {
-	if current := g.Generation(); h.Type.Bound() && h.Generation != current {
+	if current := g.Generation(); h.Type.bound() && h.Generation != current {
 		return &StaleError{Message: h.Generation, Current: current}
 	}
 	return nil
@@ -207,7 +207,7 @@ func (s *Service) take(b Brought) error {
 func (s *Service) pass(h Header, on func() error) (err error) {
 	switch {
 	case h.Experiment != s.conn.experiment:
-		err = fmt.Errorf("%w: %016x, want %016x", ErrExperiment, h.Experiment, s.conn.experiment)
+		err = fmt.Errorf("%w: %016x, want %016x", errExperiment, h.Experiment, s.conn.experiment)
 	case s.options.Gate != nil:
 		err = s.options.Gate.Check(h)
 	}

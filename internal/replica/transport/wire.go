@@ -52,9 +52,9 @@ func (t Type) String() string {
 
 func (t Type) isKnown() bool { return int(t) < len(typeNames) && typeNames[t] != "" }
 
-// Bound reports whether messages of the type belong to one generation and are refused in any other. The other types are
+// bound reports whether messages of the type belong to one generation and are refused in any other. The other types are
 // about generations, or come from members that have none yet.
-func (t Type) Bound() bool { return t == TypeGet || t == TypeChunk || t == TypePut }
+func (t Type) bound() bool { return t == TypeGet || t == TypeChunk || t == TypePut }
 
 // Header is the header of every message. Fields that a type does not use are zero.
 type Header struct {
@@ -127,8 +127,8 @@ func (h Header) append(dst []byte, parts ...[]byte) ([]byte, error) {
 	return dst, nil
 }
 
-// Decode reads a message; its payload is a part of b. The errors are ErrTooLarge, ErrShort, ErrMagic, ErrVersion,
-// ErrChecksum and ErrMalformed, in the order of the checks: only the version is read before the checksum has been verified.
+// Decode reads a message; its payload is a part of b. The errors are ErrTooLarge, ErrShort, errMagic, ErrVersion,
+// errChecksum and ErrMalformed, in the order of the checks: only the version is read before the checksum has been verified.
 // Every message has one encoding: a decoded message encodes to b.
 func Decode(b []byte) (Message, error) {
 	switch {
@@ -137,13 +137,13 @@ func Decode(b []byte) (Message, error) {
 	case len(b) < HeaderSize:
 		return Message{}, fmt.Errorf("%w: %d bytes, want at least the %d of the header", ErrShort, len(b), HeaderSize)
 	case string(b[:4]) != magic:
-		return Message{}, fmt.Errorf("%w: starts with %q, want %q", ErrMagic, b[:4], magic)
+		return Message{}, fmt.Errorf("%w: starts with %q, want %q", errMagic, b[:4], magic)
 	case b[4] != version:
 		return Message{}, fmt.Errorf("%w: %d, want %d", ErrVersion, b[4], version)
 	}
 	le := binary.LittleEndian
 	if got, want := checksum(b), le.Uint32(b[60:]); got != want {
-		return Message{}, fmt.Errorf("%w: %08x, want %08x", ErrChecksum, got, want)
+		return Message{}, fmt.Errorf("%w: %08x, want %08x", errChecksum, got, want)
 	}
 	switch have, size := len(b)-HeaderSize, le.Uint32(b[56:]); {
 	case size > MaxPayload:

@@ -92,7 +92,7 @@ func checkDecoder(t testing.TB, c codec, b []byte) {
 	if err == nil && !bytes.Equal(again, b) {
 		t.Errorf("%s: %x was taken, but is written as %x", c.name, b, again)
 	}
-	if err != nil && !(errors.Is(err, ErrShort) || errors.Is(err, ErrTooLarge) || errors.Is(err, ErrMalformed) || errors.Is(err, ErrMagic) || errors.Is(err, ErrVersion) || errors.Is(err, ErrChecksum)) {
+	if err != nil && !(errors.Is(err, ErrShort) || errors.Is(err, ErrTooLarge) || errors.Is(err, ErrMalformed) || errors.Is(err, errMagic) || errors.Is(err, ErrVersion) || errors.Is(err, errChecksum)) {
 		t.Errorf("%s: %x: error without a name: %v", c.name, b, err)
 	}
 }
@@ -181,15 +181,15 @@ func TestDecodeNamesWhatIsWrong(t *testing.T) {
 	}{
 		{"empty", nil, ErrShort},
 		{"header cut", good[:63], ErrShort},
-		{"payload cut", good[:len(good)-1], ErrChecksum},
+		{"payload cut", good[:len(good)-1], errChecksum},
 		{"payload longer than declared", sealed(func(b []byte) { b[56]-- }), ErrMalformed},
 		{"payload shorter than declared", sealed(func(b []byte) { b[56]++ }), ErrMalformed},
 		{"above 300 KiB, not even looked at", make([]byte, MaxMessage+1), ErrTooLarge},
 		{"declares more than 256 KiB", sealed(func(b []byte) { binary.LittleEndian.PutUint32(b[56:], MaxPayload+1) }), ErrTooLarge},
-		{"other magic", edit(func(b []byte) { b[0] = 'k' }), ErrMagic},
+		{"other magic", edit(func(b []byte) { b[0] = 'k' }), errMagic},
 		{"version 2", edit(func(b []byte) { b[4] = 2 }), ErrVersion},
-		{"a bit of the header", edit(func(b []byte) { b[20] ^= 1 }), ErrChecksum},
-		{"a bit of the payload", edit(func(b []byte) { b[70] ^= 1 }), ErrChecksum},
+		{"a bit of the header", edit(func(b []byte) { b[20] ^= 1 }), errChecksum},
+		{"a bit of the payload", edit(func(b []byte) { b[70] ^= 1 }), errChecksum},
 		{"type 0", sealed(func(b []byte) { b[5] = 0 }), ErrMalformed},
 		{"reserved type", sealed(func(b []byte) { b[5] = 4 }), ErrMalformed},
 		{"type after the last", sealed(func(b []byte) { b[5] = byte(TypePut) + 1 }), ErrMalformed},

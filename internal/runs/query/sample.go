@@ -220,7 +220,7 @@ func (m *Model) drawOptions(r SampleRequest) (o model.DrawOptions, err error) {
 	case !noise && r.PNG != "":
 		return o, invalid(InvalidOption, "png", "works only with tempering.path: noise; %s draws a sheet of other images", Option("figure"))
 	}
-	o = PlanSampling(parts, step, r.Length)
+	o = planSampling(parts, step, r.Length)
 	if o, err = m.continued(o, r); err != nil {
 		return o, err
 	}

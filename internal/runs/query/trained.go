@@ -11,15 +11,15 @@ import (
 // This file plans how long a trained model is sampled. The command line, sessions and the Go package all use it, so that a seed gives
 // them the same rows.
 //
-//	o := query.PlanSampling(run.Parts, run.Trainer.Step(), sampling.Length{Samples: 2000})
+//	o := query.planSampling(run.Parts, run.Trainer.Step(), sampling.Length{Samples: 2000})
 //	samples, err := run.Samples(ctx, o)
 
 // DefaultBurn is the default number of scans before the first sample. The ladder begins as the training has left it.
 const DefaultBurn = 200
 
-// PlanSampling returns the lengths for a model after so many training steps. A ladder goes on after it has the samples while it cannot show that it
+// planSampling returns the lengths for a model after so many training steps. A ladder goes on after it has the samples while it cannot show that it
 // mixes, for as many scans as an evaluation measures, and longer if that promises agreement.
-func PlanSampling(p *model.Model, step int, l sampling.Length) model.DrawOptions {
+func planSampling(p *model.Model, step int, l sampling.Length) model.DrawOptions {
 	cfg := p.Config
 	noise := cfg.Tempering.Path == tempering.PathNoise
 	o := model.DrawOptions{Samples: l.Samples, Burn: DefaultBurn, Gap: sampling.Gap}

@@ -26,7 +26,7 @@ type Plan struct {
 	dir    string
 	index  trialIndex
 
-	search *Search // nil for a grid or random samples
+	search *search // nil for a grid or random samples
 
 	clock sync.Mutex // guards state, time and progress of the trials
 }
@@ -64,7 +64,7 @@ type PlanOptions struct {
 	DataDir string
 }
 
-// New reads the settings of a sweep, see [ParseSetting], and checks the experiments of all trainings.
+// New reads the settings of a sweep, see [parseSetting], and checks the experiments of all trainings.
 func New(file string, sets []string, o PlanOptions) (*Plan, error) {
 	p := &Plan{File: file, reader: experiment.ForReplicas{DataDir: o.DataDir}}
 	settings, err := parseSettings(sets)
@@ -86,7 +86,7 @@ func New(file string, sets []string, o PlanOptions) (*Plan, error) {
 		p.Notes = p.base.Notes()
 	}
 	if o.Search {
-		p.search = &Search{Settings: settings, Seed: p.base.Seed}
+		p.search = &search{Settings: settings, Seed: p.base.Seed}
 		if err := p.begin(); err != nil {
 			return nil, err
 		}
@@ -107,13 +107,13 @@ func New(file string, sets []string, o PlanOptions) (*Plan, error) {
 	return p, nil
 }
 
-func parseSettings(sets []string) (settings []Setting, err error) {
+func parseSettings(sets []string) (settings []setting, err error) {
 	for _, text := range sets {
-		s, err := ParseSetting(text)
+		s, err := parseSetting(text)
 		switch {
 		case err != nil:
 			return nil, err
-		case slices.ContainsFunc(settings, func(o Setting) bool { return o.Key == s.Key }):
+		case slices.ContainsFunc(settings, func(o setting) bool { return o.Key == s.Key }):
 			return nil, advice.Flagf("--set "+s.Key, "given twice, want all values in one: --set %s=…,…", s.Key)
 		case s.Key == "name" && s.several():
 			return nil, advice.Flagf("--set name", "a sweep names its runs itself: give one name or none")

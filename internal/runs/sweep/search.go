@@ -13,13 +13,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
-// Search searches for good settings and learns from earlier trainings, with a tree-structured Parzen estimator (Bergstra et al. 2011,
+// search searches for good settings and learns from earlier trainings, with a tree-structured Parzen estimator (Bergstra et al. 2011,
 // "Algorithms for Hyper-Parameter Optimization"). It splits the tried settings into a better part and the rest, and next tries values that
 // are likely in the better part and unlikely in the rest, for each setting separately.
 //
 // The next settings depend only on the seed, the number of the training, and the results of earlier trainings.
-type Search struct {
-	Settings []Setting
+type search struct {
+	Settings []setting
 	Seed     uint64
 }
 
@@ -36,7 +36,7 @@ const (
 )
 
 // start is how many combinations are drawn at random before the estimator is used.
-func (s Search) start() int {
+func (s search) start() int {
 	n := 4
 	for _, setting := range s.Settings {
 		if setting.several() {
@@ -48,7 +48,7 @@ func (s Search) start() int {
 
 // Next returns the settings to try after those in tried, one value for each setting. Increase attempt to get another answer if the last one
 // was not usable.
-func (s Search) Next(tried []Tried, attempt int) []string {
+func (s search) Next(tried []Tried, attempt int) []string {
 	out := make([]string, len(s.Settings))
 	uniform := func(i, k int) float64 {
 		return rng.Uniform(s.Seed, rng.Settings, uint64(len(tried)), uint32(i), uint32(1+attempt*(2*candidates+1)+k))
@@ -84,7 +84,7 @@ func (s Search) Next(tried []Tried, attempt int) []string {
 }
 
 // place maps a value of a setting to [0, 1), as the inverse of draw; false for a value that the setting does not have.
-func (s Setting) place(value string) (float64, bool) {
+func (s setting) place(value string) (float64, bool) {
 	if s.Range == nil {
 		i := slices.Index(s.Values, value)
 		return (float64(i) + 0.5) / float64(len(s.Values)), i >= 0
@@ -111,7 +111,7 @@ type parzen struct {
 	words  int       // number of words; 0 for a range
 }
 
-func (s Setting) density(of []Tried, i int) parzen {
+func (s setting) density(of []Tried, i int) parzen {
 	p := parzen{}
 	for _, t := range of {
 		if u, has := s.place(t.Values[i]); has {
@@ -312,8 +312,8 @@ func (p *Plan) begin() error {
 }
 
 // alone reports whether a key is always read, because no other setting of the search chooses a kind.
-func (s Search) alone(key string) bool {
-	return !slices.ContainsFunc(s.Settings, func(o Setting) bool {
+func (s search) alone(key string) bool {
+	return !slices.ContainsFunc(s.Settings, func(o setting) bool {
 		return o.Key != key && o.Range == nil && len(o.Values) > 1
 	})
 }
@@ -321,7 +321,7 @@ func (s Search) alone(key string) bool {
 // remember adds the trials of earlier searches in the folder.
 func (p *Plan) remember() error {
 	for _, old := range p.index.Trials {
-		if slices.Contains(p.Trials, old) || !slices.ContainsFunc(p.search.Settings, func(s Setting) bool { return old.Value(s.Key) != "" }) {
+		if slices.Contains(p.Trials, old) || !slices.ContainsFunc(p.search.Settings, func(s setting) bool { return old.Value(s.Key) != "" }) {
 			continue
 		}
 		cfg, err := p.reader.Load(p.File, old.Set)

@@ -47,9 +47,9 @@ var branin = problem{[]string{"optimizer.beta1=-5..10", "optimizer.beta2=0..15"}
 // found is the best result of n trainings.
 func (p problem) found(t *testing.T, seed uint64, n int, learn bool) float64 {
 	t.Helper()
-	s := Search{Seed: seed}
+	s := search{Seed: seed}
 	for _, text := range p.settings {
-		setting, err := ParseSetting(text)
+		setting, err := parseSetting(text)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -31,8 +31,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
-// Setting is a key of an experiment with the values to try: a list, or a range to draw from.
-type Setting struct {
+// setting is a key of an experiment with the values to try: a list, or a range to draw from.
+type setting struct {
 	Key    string
 	Values []string // as YAML; empty for a range
 	Range  *Range
@@ -47,15 +47,15 @@ type Range struct {
 
 var rangeForm = lazyregexp.New(`^([-+.0-9eE]+)\.\.([-+.0-9eE]+?)(:log)?$`)
 
-// ParseSetting reads `key=value,value,…` or `key=from..to`, with `:log` after it for values at equal distances in the logarithm. A
+// parseSetting reads `key=value,value,…` or `key=from..to`, with `:log` after it for values at equal distances in the logarithm. A
 // comma within brackets, braces or quotes belongs to its value: `model.hidden=[64,64],[128,128]`.
-func ParseSetting(text string) (Setting, error) {
+func parseSetting(text string) (setting, error) {
 	key, value, ok := strings.Cut(text, "=")
 	key = strings.TrimSpace(key)
 	if !ok || key == "" {
-		return Setting{}, advice.Flagf("--set "+text, "want key=value,value, such as --set optimizer.lr=0.001,0.01")
+		return setting{}, advice.Flagf("--set "+text, "want key=value,value, such as --set optimizer.lr=0.001,0.01")
 	}
-	s := Setting{Key: key}
+	s := setting{Key: key}
 	if m := rangeForm.FindStringSubmatch(strings.TrimSpace(value)); m != nil {
 		r, err := newRange(key, m[1], m[2], m[3] != "")
 		if err != nil {
@@ -145,13 +145,13 @@ func split(text string) (values []string, err error) {
 }
 
 // several reports whether the setting has more than one value.
-func (s Setting) several() bool { return s.Range != nil || len(s.Values) > 1 }
+func (s setting) several() bool { return s.Range != nil || len(s.Values) > 1 }
 
 // set returns the setting with one value, in the form of --set.
-func (s Setting) set(value string) string { return s.Key + "=" + value }
+func (s setting) set(value string) string { return s.Key + "=" + value }
 
 // draw returns a random value; u is uniform in (0, 1].
-func (s Setting) draw(u float64) string {
+func (s setting) draw(u float64) string {
 	u = 1 - u // in [0, 1)
 	if s.Range == nil {
 		return s.Values[int(u*float64(len(s.Values)))]
@@ -180,7 +180,7 @@ func (s Setting) draw(u float64) string {
 const maxTrials = 10_000
 
 // grid returns all combinations of the values. The last setting varies fastest.
-func grid(settings []Setting) (sets [][]string, err error) {
+func grid(settings []setting) (sets [][]string, err error) {
 	sets = [][]string{nil}
 	for _, s := range settings {
 		if s.Range != nil {
@@ -201,7 +201,7 @@ func grid(settings []Setting) (sets [][]string, err error) {
 }
 
 // samples returns n different random combinations. A larger n gives the same first ones.
-func samples(settings []Setting, n int, seed uint64) ([][]string, error) {
+func samples(settings []setting, n int, seed uint64) ([][]string, error) {
 	if n > maxTrials {
 		return nil, advice.Flagf("--samples", "%d, want at most %d", n, maxTrials)
 	}

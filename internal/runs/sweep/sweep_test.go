@@ -66,7 +66,7 @@ func TestParseSetting(t *testing.T) {
 		{"tempering.rungs=2.5..4", nil, "takes whole numbers"},
 		{"optimizer.kind=1..2", nil, "takes no number"},
 	} {
-		s, err := ParseSetting(tc.text)
+		s, err := parseSetting(tc.text)
 		if tc.err != "" {
 			if err == nil || !strings.Contains(err.Error(), tc.err) {
 				t.Errorf("%s: %v, want %q", tc.text, err, tc.err)
@@ -126,7 +126,7 @@ func TestSamples(t *testing.T) {
 
 // A value that is rounded for the table stays in its range: a β₂ of 1 would be invalid.
 func TestDrawsStayInTheirRange(t *testing.T) {
-	s, err := ParseSetting("optimizer.beta2=0.9993..0.99999")
+	s, err := parseSetting("optimizer.beta2=0.9993..0.99999")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -34,7 +34,7 @@ const (
 // canTemper reports whether the product is one energy of states. Models of tables have other coordinates for the same category, and chains know no rules.
 func (p *Product) canTemper() bool {
 	return !slices.ContainsFunc(p.terms, func(t *term) bool {
-		return t.Transform != nil && (t.Data.Categories != nil || t.Rules() != nil || len(p.terms) == 1 && t.weight == 1 && p.label == nil)
+		return t.Transform != nil && (t.Data.Categories != nil || t.rules() != nil || len(p.terms) == 1 && t.weight == 1 && p.label == nil)
 	})
 }
 

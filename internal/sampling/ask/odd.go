@@ -110,7 +110,7 @@ func (p *Product) logAlone(row []float64, j int) float64 {
 	alone := slices.Repeat([]float64{math.NaN()}, len(row))
 	alone[j] = row[j]
 	box, logScale, _ := lead.box(lead.expand(p.inLead(alone)))
-	logScale -= lead.Rules().LogFactor(p.inLead(alone)) // the cell is taken from the mixture without rules
+	logScale -= lead.rules().LogFactor(p.inLead(alone)) // the cell is taken from the mixture without rules
 	q := lead.Mixture
 	if q == nil {
 		q = p.gaussian()

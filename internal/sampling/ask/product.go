@@ -304,7 +304,7 @@ func (p *Product) others(ctx context.Context, z []float64, stream *rng.Stream) (
 func (f rowForm) unrounded(z []float64) []float64 {
 	x, dim := make([]float64, len(z)), f.Data.Dim
 	for at := 0; at < len(z); at += dim {
-		if f.Data.Categories != nil || f.Rules() != nil {
+		if f.Data.Categories != nil || f.rules() != nil {
 			own, _ := f.expand(f.record(z[at : at+dim]))
 			copy(x[at:], own)
 		}

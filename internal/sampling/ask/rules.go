@@ -9,8 +9,8 @@ import (
 
 // This file makes answers keep the rules of a table.
 
-// Rules returns the rules of the model of a table, whose columns are its cells; nil if it has none.
-func (m *Model) Rules() *rules.Set {
+// rules returns the rules of the model of a table, whose columns are its cells; nil if it has none.
+func (m *Model) rules() *rules.Set {
 	if m.Transform == nil {
 		return nil
 	}
@@ -31,17 +31,17 @@ func (p *Product) rejectBreaking(w *weighted, given []float64) {
 // cellsOf returns the cells of a state in the order of the leading model, given a row.
 func (p *Product) cellsOf(z, given []float64) []float64 {
 	lead := p.lead()
-	if lead.Rules() == nil {
+	if lead.rules() == nil {
 		return lead.record(z)
 	}
-	solved, _ := lead.Rules().Solved(p.inLead(given))
+	solved, _ := lead.rules().Solved(p.inLead(given))
 	cells, _, _ := lead.Transform.Complete(z, solved)
 	return cells
 }
 
 // ruleFactor returns what the rules of a factor add to its log density at a state of the leading model.
 func (p *Product) ruleFactor(t *term, z []float64) float64 {
-	set := t.Rules()
+	set := t.rules()
 	if set == nil {
 		return 0
 	}
@@ -61,7 +61,7 @@ func (p *Product) ruleFactor(t *term, z []float64) float64 {
 // keep, as the means of two amounts that exclude each other do, it returns the completion that is nearest to it.
 func (p *Product) keepRules(summary, given []float64, drawn [][]float64, shares []float64) []float64 {
 	lead := p.lead()
-	set := lead.Rules()
+	set := lead.rules()
 	if set == nil || slices.ContainsFunc(summary, math.IsNaN) {
 		return summary
 	}
@@ -92,11 +92,11 @@ func (p *Product) keepRules(summary, given []float64, drawn [][]float64, shares 
 // emptied returns a copy of a completion with NaN in the cells that were not given, and that a rule leaves empty.
 func (p *Product) emptied(row, given []float64) []float64 {
 	lead := p.lead()
-	if lead.Rules() == nil {
+	if lead.rules() == nil {
 		return row
 	}
 	out := slices.Clone(row)
-	for _, i := range lead.Rules().Emptied(p.inLead(row)) {
+	for _, i := range lead.rules().Emptied(p.inLead(row)) {
 		if at := lead.cellOf[i]; math.IsNaN(given[at]) {
 			out[at] = math.NaN()
 		}

@@ -28,7 +28,7 @@ func (m *Model) knowsGaps() bool {
 
 // showsGaps reports whether samples can have empty cells by default.
 func (m *Model) showsGaps() bool {
-	return m.Transform != nil && m.Transform.ShownGaps != nil || slices.ContainsFunc(m.Rules().All(), func(r rules.Rule) bool { return r.Kind == rules.Empty })
+	return m.Transform != nil && m.Transform.ShownGaps != nil || slices.ContainsFunc(m.rules().All(), func(r rules.Rule) bool { return r.Kind == rules.Empty })
 }
 
 func (c Cell) hasOwnText() bool { return c.Time != nil || c.rare != nil }
@@ -60,7 +60,7 @@ func (m *Model) Table(rows [][]float64, given []int) *Table {
 		for _, at := range m.Transform.ShownGaps {
 			empty[at] = t.gaps[i][at] && given == nil
 		}
-		for _, j := range m.Rules().Emptied(rows[i]) {
+		for _, j := range m.rules().Emptied(rows[i]) {
 			at := f.cells[j].At
 			empty[at], t.gaps[i][at] = !known[at], !known[at]
 		}

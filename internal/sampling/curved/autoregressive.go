@@ -20,8 +20,8 @@ import (
 //	log := density.LogDensity(y)
 
 const (
-	// MaxDim is the largest dimension that is fitted. The work grows with its third power.
-	MaxDim = 24
+	// maxDim is the largest dimension that is fitted. The work grows with its third power.
+	maxDim = 24
 
 	maxPaired    = 5   // earlier coordinates up to which a location has all their products, and not only their squares
 	maxCubic     = 4   // and up to which it is a cubic polynomial, which follows the ridge of a nonlinear regression into its tails
@@ -48,7 +48,7 @@ type Conditional struct {
 func FitAutoregressive(rows [][]float64) *Autoregressive {
 	const rowsPerCoordinate = 64
 	dim := len(rows[0])
-	if dim > MaxDim || len(rows) < rowsPerCoordinate*dim {
+	if dim > maxDim || len(rows) < rowsPerCoordinate*dim {
 		return nil
 	}
 	d, columns := &Autoregressive{}, make([][]float64, dim)

@@ -17,9 +17,9 @@ import (
 // to all states so far, only while that saves calls.
 
 const (
-	// BlackBoxLadders is the default of Options.Ladders for a black box. R̂ needs about 60 effective samples in each half of a chain, so
+	// blackBoxLadders is the default of Options.Ladders for a black box. R̂ needs about 60 effective samples in each half of a chain, so
 	// more ladders would take more calls than the default ESS does.
-	BlackBoxLadders = 8
+	blackBoxLadders = 8
 
 	fewDims             = 5 // up to which a reference can fit nearly any single mode
 	blackBoxParticles   = 128

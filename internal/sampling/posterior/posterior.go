@@ -199,7 +199,7 @@ func defaultLogZError(dim int) float64 {
 
 func (o Options) withDefaults(dim int) Options {
 	if o.NoGradients {
-		o.Ladders = cmp.Or(o.Ladders, BlackBoxLadders)
+		o.Ladders = cmp.Or(o.Ladders, blackBoxLadders)
 	}
 	o.Scale, o.Ladders = cmp.Or(o.Scale, 1), cmp.Or(o.Ladders, Ladders)
 	o.ESS, o.LogZError = cmp.Or(o.ESS, float64(max(o.Samples, MinESS))), cmp.Or(o.LogZError, defaultLogZError(dim))

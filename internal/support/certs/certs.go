@@ -133,7 +133,7 @@ func (a *Authority) Renew(name string, valid time.Duration) (Request, error) {
 	if err != nil {
 		return Request{}, err
 	}
-	id, err := IdentityOf(old)
+	id, err := identityOf(old)
 	if err != nil {
 		return Request{}, fmt.Errorf("certs: %s: %w", path, err)
 	}

@@ -106,7 +106,7 @@ func TestIssuedCertificates(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		id, err := IdentityOf(cert)
+		id, err := identityOf(cert)
 		if want := (Identity{"prod", role, string(role) + "-0"}); err != nil || id != want {
 			t.Errorf("identity %v, %v, want %v", id, err, want)
 		}
@@ -289,7 +289,7 @@ func TestIdentities(t *testing.T) {
 			}
 			cert.URIs = append(cert.URIs, u)
 		}
-		id, err := IdentityOf(cert)
+		id, err := identityOf(cert)
 		if (err == nil) != (tc.want != "") || err == nil && id.String() != tc.want {
 			t.Errorf("%q: %v, %v, want %q", tc.uris, id, err, tc.want)
 		}

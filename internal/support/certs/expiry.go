@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// Notice is how long before the end of a certificate warnings begin.
-const Notice = 30 * 24 * time.Hour
+// notice is how long before the end of a certificate warnings begin.
+const notice = 30 * 24 * time.Hour
 
 // Expires returns the end of the certificate that is currently used; zero without one.
 func (c *Certificates) Expires() time.Time {
@@ -49,7 +49,7 @@ func (c *Certificates) Faults(now time.Time, name string, hosts ...string) (faul
 		}
 		faults = append(faults, c.unsigned(chain)...)
 	}
-	if id, err := IdentityOf(cert.Leaf); err == nil && id.Name != name {
+	if id, err := identityOf(cert.Leaf); err == nil && id.Name != name {
 		faults = append(faults, fmt.Sprintf("it is that of %s, this is %s", id, name))
 	}
 	for _, host := range hosts {
@@ -61,15 +61,15 @@ func (c *Certificates) Faults(now time.Time, name string, hosts ...string) (faul
 	return faults
 }
 
-// Valid reports whether a certificate is valid at a time.
-func Valid(leaf *x509.Certificate, at time.Time) bool {
+// valid reports whether a certificate is valid at a time.
+func valid(leaf *x509.Certificate, at time.Time) bool {
 	return !at.Before(leaf.NotBefore) && !at.After(leaf.NotAfter)
 }
 
 // invalid returns an error with advice if a certificate is not valid at a time.
 func invalid(leaf *x509.Certificate, at time.Time) error {
 	switch {
-	case Valid(leaf, at):
+	case valid(leaf, at):
 		return nil
 	case at.Before(leaf.NotBefore):
 		return fmt.Errorf("certs: the certificate of %s is valid only from %s on: compare the clocks of the machines", owner(leaf), leaf.NotBefore.Format(time.RFC3339))
@@ -79,7 +79,7 @@ func invalid(leaf *x509.Certificate, at time.Time) error {
 
 // owner returns the name in a certificate.
 func owner(leaf *x509.Certificate) string {
-	if id, err := IdentityOf(leaf); err == nil {
+	if id, err := identityOf(leaf); err == nil {
 		return id.Name
 	}
 	return cmp.Or(leaf.Subject.CommonName, "NAME")
@@ -122,7 +122,7 @@ func (c *Certificates) Ask(ctx context.Context, address string) (Shown, error) {
 	defer conn.Close()
 	chain := conn.(*tls.Conn).ConnectionState().PeerCertificates
 	out := Shown{Expires: chain[0].NotAfter, Faults: expiry(chain[0], time.Now())}
-	if id, err := IdentityOf(chain[0]); err == nil {
+	if id, err := identityOf(chain[0]); err == nil {
 		out.Name = id.Name
 	}
 	out.Faults = append(append(out.Faults, c.unsigned(chain)...), misnamed(chain[0], host)...)
@@ -135,7 +135,7 @@ func expiry(leaf *x509.Certificate, now time.Time) []string {
 	switch left := leaf.NotAfter.Sub(now); {
 	case left <= 0:
 		return []string{fmt.Sprintf("expired on %s: it is refused everywhere", day)}
-	case left < Notice:
+	case left < notice:
 		return []string{fmt.Sprintf("expires on %s, in %d days", day, int(left.Hours()/24))}
 	}
 	return nil

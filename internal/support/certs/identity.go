@@ -34,8 +34,8 @@ func (id Identity) URL() *url.URL {
 
 func (id Identity) String() string { return id.URL().String() }
 
-// IdentityOf reads the identity of a certificate's owner. It returns an error if there is none.
-func IdentityOf(cert *x509.Certificate) (Identity, error) {
+// identityOf reads the identity of a certificate's owner. It returns an error if there is none.
+func identityOf(cert *x509.Certificate) (Identity, error) {
 	var found []Identity
 	for _, u := range cert.URIs {
 		if u.Scheme != scheme {
@@ -81,17 +81,17 @@ func made(name string, maxLength int, of string) bool {
 	return name != "" && len(name) <= maxLength && strings.Trim(name, of) == ""
 }
 
-// ErrPeer is returned if the peer of a connection is not a coordinator of the cluster.
-var ErrPeer = errors.New("not a coordinator of this cluster")
+// errPeer is returned if the peer of a connection is not a coordinator of the cluster.
+var errPeer = errors.New("not a coordinator of this cluster")
 
 // isPeer returns an error unless a certificate belongs to a coordinator of the cluster.
 func isPeer(cert *x509.Certificate, cluster string) error {
-	id, err := IdentityOf(cert)
+	id, err := identityOf(cert)
 	if err != nil {
-		return fmt.Errorf("%w: %w", ErrPeer, err)
+		return fmt.Errorf("%w: %w", errPeer, err)
 	}
 	if id.Role != Coordinator || id.Cluster != cluster {
-		return fmt.Errorf("%w: %s, want %s://%s/%s/…", ErrPeer, id, scheme, cluster, Coordinator)
+		return fmt.Errorf("%w: %s, want %s://%s/%s/…", errPeer, id, scheme, cluster, Coordinator)
 	}
 	return nil
 }

@@ -64,7 +64,7 @@ func Load(f Files, log *slog.Logger) (*Certificates, error) {
 	if c.current, err = f.pair(); err != nil {
 		return nil, err
 	}
-	if id, err := IdentityOf(c.current.Leaf); err == nil {
+	if id, err := identityOf(c.current.Leaf); err == nil {
 		c.cluster = id.Cluster
 	}
 	return c, nil
@@ -108,7 +108,7 @@ func (c *Certificates) present() (*tls.Certificate, error) {
 	now, err := c.files.stat()
 	if err == nil && !(unchanged(now[0], c.read[0]) && unchanged(now[1], c.read[1])) {
 		var cert *tls.Certificate
-		if cert, err = c.files.pair(); err == nil && Valid(c.current.Leaf, time.Now()) {
+		if cert, err = c.files.pair(); err == nil && valid(c.current.Leaf, time.Now()) {
 			err = invalid(cert.Leaf, time.Now())
 		}
 		if err == nil {
@@ -155,7 +155,7 @@ func (c *Certificates) Server() (*tls.Config, error) {
 func (c *Certificates) Client() *tls.Config { return c.config() }
 
 // Mutual returns the settings for both sides of connections between coordinators. Both need a certificate, and a peer that is not a
-// coordinator of the same cluster is refused with ErrPeer.
+// coordinator of the same cluster is refused with errPeer.
 func (c *Certificates) Mutual() (*tls.Config, error) {
 	switch {
 	case c.files.Cert == "" || c.roots == nil:

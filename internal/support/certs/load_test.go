@@ -51,8 +51,8 @@ func TestCoordinatorsKnowEachOther(t *testing.T) {
 			if !errors.As(atServer, &unknown) {
 				t.Errorf("%s calls: %v, want an unknown authority", name, atServer)
 			}
-		} else if !errors.Is(atServer, ErrPeer) {
-			t.Errorf("%s calls: %v, want %v", name, atServer, ErrPeer)
+		} else if !errors.Is(atServer, errPeer) {
+			t.Errorf("%s calls: %v, want %v", name, atServer, errPeer)
 		}
 		if atClient == nil {
 			t.Errorf("%s calls, and hears no refusal", name)

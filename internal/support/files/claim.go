@@ -36,7 +36,7 @@ const (
 // take over that of a process that was killed, unless ctx ends.
 func TryClaim(ctx context.Context, path string) (*Claim, error) {
 	held, err := TryLock(path, false)
-	if errors.Is(err, ErrNoLocks) {
+	if errors.Is(err, errNoLocks) {
 		return claimFile(ctx, path+claimSuffix)
 	}
 	if err != nil {

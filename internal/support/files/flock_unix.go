@@ -19,7 +19,7 @@ func flock(f *os.File, shared bool) error {
 		return ErrHeld
 	}
 	if errors.Is(err, errors.ErrUnsupported) || errors.Is(err, syscall.ENOLCK) {
-		return fmt.Errorf("lock %s: %w (%w): use a folder on a local disk, or mount it with the option flock", f.Name(), ErrNoLocks, err)
+		return fmt.Errorf("lock %s: %w (%w): use a folder on a local disk, or mount it with the option flock", f.Name(), errNoLocks, err)
 	}
 	if err != nil {
 		return fmt.Errorf("lock %s: %w", f.Name(), err)

@@ -12,8 +12,8 @@ import (
 // ErrHeld says that another process has the lock.
 var ErrHeld = errors.New("in use by another process")
 
-// ErrNoLocks says that a file system has no flock, as Lustre without that mount option, or NFS without its lock service.
-var ErrNoLocks = errors.New("the file system cannot lock files")
+// errNoLocks says that a file system has no flock, as Lustre without that mount option, or NFS without its lock service.
+var errNoLocks = errors.New("the file system cannot lock files")
 
 // Crowded reports whether an error is that the process, or the machine, has too many files open. The disk is fine, nothing was written, and
 // the same call may succeed in a moment.

@@ -1,7 +1,7 @@
 // Package layout chooses the rungs, the GPUs, the batch, the shards and the groups of a new training, for all commands. It compares the estimated times
 // to the same fit: the step of package plan, times the steps that the batch needs. docs/decisions/052-time-and-cards.md has the reasons.
 //
-//	choice, err := layout.Choose(ctx, m, layout.Machines{Replicas: 64, Cards: 8})
+//	choice, err := layout.choose(ctx, m, layout.Machines{Replicas: 64, Cards: 8})
 //	m, err = model.BuildWith(cfg, model.Divided(own, choice.Division), nil)
 package layout
 
@@ -59,8 +59,8 @@ func IsOpen(cfg *experiment.Config, replicas int) bool {
 	return mayUseGPUs && (cfg.MaxBatchFactor() > 1 || cfg.Clone().ChooseShards(replicas, 0, "") != "")
 }
 
-// Choose returns the layout of a model that was built by [model.OnReplicas] for all replicas. On CPUs, and with given shards, it is that one.
-func Choose(ctx context.Context, m *model.Model, on Machines) (Choice, error) {
+// choose returns the layout of a model that was built by [model.OnReplicas] for all replicas. On CPUs, and with given shards, it is that one.
+func choose(ctx context.Context, m *model.Model, on Machines) (Choice, error) {
 	asked := model.Division{Replicas: on.Replicas}
 	if on.Cards == 0 || !IsOpen(model.Undivided(m), on.Replicas) {
 		return Choice{asked, newNote(model.ShardsNote(m))}, nil
@@ -113,7 +113,7 @@ func Build(ctx context.Context, on Machines, build func(model.Division) (*model.
 	if err != nil {
 		return nil, Choice{}, err
 	}
-	choice, err := Choose(ctx, m, on)
+	choice, err := choose(ctx, m, on)
 	if choice = choice.withRungs(asked.Rungs, ofRungs); err == nil && choice.Division != asked {
 		m, err = build(choice.Division)
 	}
@@ -164,7 +164,7 @@ func divide(ctx context.Context, cfg *experiment.Config, on Machines) (*experime
 	var choice Choice
 	m, err := model.BuildWarm(cfg, model.OnReplicas(model.Own{}, on.Replicas), "")
 	if err == nil {
-		choice, err = Choose(ctx, m, on)
+		choice, err = choose(ctx, m, on)
 	}
 	if err != nil {
 		usual.Note.Text = fmt.Sprintf("%s; this may be slow, since the job cannot be planned here: %v", cmp.Or(note, "the run keeps its batch"), err)

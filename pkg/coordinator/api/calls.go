@@ -145,12 +145,6 @@ func (c *Client) Members(ctx context.Context) (List[Member], error) {
 	return read[List[Member]](ctx, c, path("members"))
 }
 
-// AddMember adds a coordinator as a non-voter; the leader promotes it when it has received the whole log.
-func (c *Client) AddMember(ctx context.Context, m AddMember) error {
-	_, err := call[struct{}](ctx, c, request{method: http.MethodPost, path: path("members"), twice: true}, m)
-	return err
-}
-
 // RemoveMember removes a coordinator from the quorum.
 func (c *Client) RemoveMember(ctx context.Context, name string) error {
 	_, err := call[struct{}](ctx, c, request{method: http.MethodDelete, path: path("members", name)}, nil)

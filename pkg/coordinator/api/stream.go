@@ -178,16 +178,6 @@ const (
 	CredentialHeader = "Kelvin-Credential" // in the answer to Ask: the credential that replaces a join token
 )
 
-// HasBlob reports whether the coordinators store a blob.
-func (c *Client) HasBlob(ctx context.Context, digest string) (bool, error) {
-	_, err := call[struct{}](ctx, c, request{method: http.MethodHead, path: path("blobs", digest), twice: true}, nil)
-	var e *Error
-	if errors.As(err, &e) && e.Code == NotFound {
-		return false, nil
-	}
-	return err == nil, err
-}
-
 // PutBlob uploads a blob unless the coordinators already have it. When it returns nil, a majority of them has it on disk. They keep it for
 // ten minutes, and after that as long as a cut refers to it. open is called for every attempt.
 func (c *Client) PutBlob(ctx context.Context, digest string, size int64, open func() (io.ReadCloser, error)) error {

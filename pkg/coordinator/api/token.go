@@ -17,7 +17,7 @@ func ReadToken(path string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	token, err := ParseToken(data)
+	token, err := parseToken(data)
 	if err == nil && strings.Contains(token, " ") {
 		err = errors.New("several words, want one line with a token and nothing else")
 	}
@@ -27,9 +27,9 @@ func ReadToken(path string) (string, error) {
 	return token, nil
 }
 
-// ParseToken reads a token, or a secret of several words, from the text of a file or a variable. It removes byte order marks, line ends,
+// parseToken reads a token, or a secret of several words, from the text of a file or a variable. It removes byte order marks, line ends,
 // blanks and quotes that editors, shells and variable files add. Its errors do not contain the secret.
-func ParseToken(data []byte) (string, error) {
+func parseToken(data []byte) (string, error) {
 	const want = "want one line with a token and nothing else"
 	text, err := usertext.Decode(data)
 	if err != nil {
@@ -67,7 +67,7 @@ func ExperimentToken(path string) (string, error) {
 		if text == "" {
 			return "", advice.Flagf("--token-file", "missing, and %s is not set, want the token of the experiment", TokenVariable)
 		}
-		token, err := ParseToken([]byte(text))
+		token, err := parseToken([]byte(text))
 		if err != nil {
 			return "", fmt.Errorf("%s: %w", TokenVariable, err)
 		}
@@ -77,7 +77,7 @@ func ExperimentToken(path string) (string, error) {
 	if err != nil {
 		return "", advice.Flagf("--token-file", "%w", err)
 	}
-	token, err := ParseToken(text)
+	token, err := parseToken(text)
 	if err != nil {
 		return "", advice.Flagf("--token-file", "%s: %w", path, err)
 	}
