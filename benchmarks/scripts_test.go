@@ -14,6 +14,7 @@ import (
 // packages or much time, and only parse their options.
 var shortRuns = map[string]string{
 	"learning.__main__":         "tails:tanh --steps 20 --controls 0.2 --methods PCD NCE --set evaluate.measure=20", // The flow needs zuko.
+	"learning.losses":           "rings --losses denoising flow --seconds 0.2 --set train.steps=20",
 	"learning.own_loop":         "--dims 10 --seeds 0 --steps 20 --only-chains",
 	"learning.torchebm_article": "--seeds 0 --epochs 1",
 	"learning.scaling":          "--tasks curved --widths 8 --steps 200 --batches",

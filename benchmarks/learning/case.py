@@ -27,8 +27,8 @@ SAMPLES = 4000
 class Case:
     """A task with a network, and the rows and first weights of a seed."""
 
-    def __init__(self, task: str, network: str, seed: int, binary_sets: pathlib.Path | None = None):
-        self.name, self.seed, self.task, self.build = f"{task}:{network}", seed, TASKS.get(task), NETWORKS.get(network)
+    def __init__(self, task: str, network: str, seed: int, binary_sets: pathlib.Path | None = None, known: dict[str, tasks.Task] = TASKS):
+        self.name, self.seed, self.task, self.build = f"{task}:{network}", seed, known.get(task), NETWORKS.get(network)
         if self.task:
             parts = self.task.split(TEST_ROWS, np.random.default_rng(seed))
         else:
@@ -52,15 +52,19 @@ class Case:
         self.results[method] = rounded
         print(json.dumps({"case": self.name, "seed": self.seed, "method": method, **rounded}), flush=True)
 
+    def write_model(self, folder: pathlib.Path) -> dict[str, Any]:
+        """Exports the network, and returns the keys of the experiment that name it."""
+        with contextlib.redirect_stdout(sys.stderr):
+            kelvin_model.export(self.network(), self.embed(self.rows[:2]), str(folder / "energy.onnx"))
+        return {"kind": "onnx", "path": "energy.onnx"}
+
     def write_experiment(self, folder: pathlib.Path, has_figures: bool) -> pathlib.Path:
         np.save(folder / "train.npy", self.embed(self.rows).numpy())
         np.save(folder / "test.npy", self.embed(self.test).numpy())
-        with contextlib.redirect_stdout(sys.stderr):
-            kelvin_model.export(self.network(), self.embed(self.rows[:2]), str(folder / "energy.onnx"))
         experiment = {
             "seed": self.seed,
             "data": {"dataset": "npy", "path": "train.npy", "test_path": "test.npy", "states": self.task.states if self.task else "binary"},
-            "model": {"kind": "onnx", "path": "energy.onnx", **(self.task.model if self.task else {})},
+            "model": self.write_model(folder) | (self.task.model if self.task else {}),
             "backend": {"threads": 1},
             **({} if has_figures else {"train": {"frames": 0}, "evaluate": {"figures": False}}),
         }
@@ -68,11 +72,15 @@ class Case:
         file.write_text(json.dumps(experiment))
         return file
 
-    def run_kelvin(self, program: pathlib.Path, folder: pathlib.Path, settings: list[str], has_figures: bool = False) -> nn.Module:
-        """Returns the trained network."""
+    def train(self, program: pathlib.Path, folder: pathlib.Path, settings: list[str], has_figures: bool = False) -> tuple[pathlib.Path, dict[str, float], Any]:
+        """Returns the folder of a run of Kelvin, the processor seconds of its phases, and its evaluation."""
         file, run = self.write_experiment(folder, has_figures), folder / "run"
         phases = time_phases([program, "train", file, "--out", run, "--quiet", *(f"--set={setting}" for setting in settings)])
-        found = json.loads((run / "evaluation.json").read_text())
+        return run, phases, json.loads((run / "evaluation.json").read_text())
+
+    def run_kelvin(self, program: pathlib.Path, folder: pathlib.Path, settings: list[str], has_figures: bool = False) -> nn.Module:
+        """Returns the trained network."""
+        run, phases, found = self.train(program, folder, settings, has_figures)
         is_withheld = bool(found.get("nll_doubt")) or found.get("nll") is None
         figures = {"status": found.get("status"), "advice": found.get("advice_codes")}
         figures |= {"doubt": found.get("nll_doubt")} if is_withheld else {"own_nll": found["nll"], "own_log_z": found["log_z"]}
@@ -84,8 +92,7 @@ class Case:
                 self.task = shapes.Spanned(self.task, columns)
                 self.rows, self.test, self.embed, self.mixture = self.rows[:, columns], self.test[:, columns], self.task.embed, None
                 figures["log_volume"] = self.task.log_volume
-            part = large if blend.get("in_use") else self.mixture if found.get("base") else None
-            error = self.task.error(lambda x: whole(self.embed(x)), self.rows, part)._asdict()
+            error = self.task.error(lambda x: whole(self.embed(x)), self.rows, choose_proposal(found, self.mixture, large))._asdict()
             figures |= {f"{key}_at_least" if is_withheld and key in ("kl", "nll") else key: value for key, value in error.items()}
             figures |= self.measure_ladder(program, run) | ({"beta": blend["beta"]} if blend.get("in_use") else {})
         self.show("Kelvin", steps=found["step"], seconds=sum(phases.values()), phases=phases, **figures, **coefficients_of(net))
@@ -145,6 +152,11 @@ class Case:
         if self.task.states == "real" and "flow" in methods:
             torch.manual_seed(self.seed)
             self.show_density("flow", train_flow(self.rows, seconds), seconds=seconds)
+
+
+def choose_proposal(evaluation: dict[str, Any], small: Mixture | None, large: Mixture | None) -> Mixture | None:
+    """The mixture of a run that is nearest to its model, for the judge."""
+    return large if (evaluation.get("blend") or {}).get("in_use") else small if evaluation.get("base") else None
 
 
 def coefficients_of(net: nn.Module) -> dict[str, list[float]]:

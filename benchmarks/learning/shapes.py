@@ -260,6 +260,13 @@ def read_tumours(rng: Generator) -> list[np.ndarray]:
     return split_rows(rng.permutation(load_breast_cancer().data))
 
 
+def read_cells(_: Generator) -> list[np.ndarray]:
+    """Four markers of 9,083 cells in a flow cytometer's units: GvHD.pos of the R package mclust, measured by Brinkman et al. (2007). cells.npz
+    has them shuffled and with uniform noise of one step, 7,500 as `fit` and the others as `held`."""
+    file = np.load(find_file("cells.npz"))
+    return [file["fit"], file["held"]]
+
+
 def draw_typos(_: Generator) -> list[np.ndarray]:
     """Five curved modes in eight dimensions. Six numbers of the training rows have lost their decimal point."""
     rng = np.random.default_rng(11)
@@ -293,6 +300,7 @@ TUNING: dict[str, Task] = {
     "own32": Blobs(np.random.default_rng(1).normal(size=(len(UNEQUAL), 32)), UNEQUAL, [0.5], rows=8000),
     "gaussian160": Blobs(np.zeros((1, 160)), [1], [1], condition=100),
     "diamonds": RealRows(read_diamonds, "silu"),
+    "cells": RealRows(read_cells, "silu"),
     "typos": RealRows(draw_typos, "silu"),
     "housing": RealRows(read_housing, "silu"),
     "derived": Derived(read_diamonds, 7),

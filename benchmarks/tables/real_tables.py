@@ -178,13 +178,14 @@ def outliers(args: argparse.Namespace, kelvin: Kelvin) -> None:
     print("| mean | " + " | ".join(f"{a:.3f}" for a in numpy.mean(areas, 0)) + " |")
 
 
-def detection(made: pandas.DataFrame, real: pandas.DataFrame) -> float:
+def detection(made: pandas.DataFrame, real: pandas.DataFrame, trees: int = 100) -> float:
     """AUROC with which gradient boosting tells made rows from as many real ones, in three folds; 0.5 is the best."""
     both = pandas.concat([made.sample(len(real), random_state=0)[real.columns], real], ignore_index=True)
     for column in real.select_dtypes(exclude="number"):
         both[column] = both[column].astype(str).astype("category")
     y, folds = numpy.repeat([1, 0], len(real)), StratifiedKFold(3, shuffle=True, random_state=0)
-    return roc_auc_score(y, cross_val_predict(HistGradientBoostingClassifier(random_state=0), both, y, method="predict_proba", cv=folds)[:, 1])
+    model = HistGradientBoostingClassifier(max_iter=trees, random_state=0)
+    return roc_auc_score(y, cross_val_predict(model, both, y, method="predict_proba", cv=folds)[:, 1])
 
 
 def forest_rows(train: pandas.DataFrame, n: int) -> pandas.DataFrame:
