@@ -3,8 +3,10 @@ package internal_test
 import (
 	"cmp"
 	"maps"
+	"os"
 	"os/exec"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -173,6 +175,25 @@ func TestIndirectImports(t *testing.T) {
 			if within(dependency, forbidden...) {
 				t.Errorf("%s depends on %s", name, dependency)
 			}
+		}
+	}
+}
+
+func TestTheMapHasTheFloorsInOrderAndEveryPublicPackage(t *testing.T) {
+	text, err := os.ReadFile(filepath.Join(testfiles.Root(), "pkg", "README.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	rest := string(text)
+	for _, floor := range floors {
+		var found bool
+		if _, rest, found = strings.Cut(rest, "\n| `"+floor+"` |"); !found {
+			t.Fatalf("pkg/README.md lacks the floor %s, or has it in another place", floor)
+		}
+	}
+	for name := range listImports(t) {
+		if short, is := strings.CutPrefix(name, "pkg/"); is && !strings.Contains(string(text), "`"+short+"`") {
+			t.Errorf("pkg/README.md lacks `%s`", short)
 		}
 	}
 }
