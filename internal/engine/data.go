@@ -12,6 +12,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
+	"github.com/kelvin-ebm/kelvin/internal/energy/regularise"
+	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/engine/averaging"
 	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -30,6 +32,11 @@ type DataConfig struct {
 	Loss      losses.Loss
 	Optimizer learn.OptimizerConfig
 	Batch     int
+	// Whitening and Regularisation are those of [learn.Config], and Frame is that of a [whiten.Loss].
+	Whitening      *whiten.Preconditioner
+	Regularisation *regularise.Terms
+	Frame          *whiten.Frame
+	density        models.Density // replaces all other bases, see [DataConfig.WithEnergyOf]
 	// Temperature divides the results of Energies: the energy of the loss has the distribution exp(−E/Temperature). 0 means 1.
 	Temperature float64
 
@@ -73,6 +80,13 @@ type DataConfig struct {
 	Seed uint64
 }
 
+// WithEnergyOf returns the configuration with the network, the base, the whitening and the regularisation that chains have.
+func (c DataConfig) WithEnergyOf(chains Spec) DataConfig {
+	c.Network, c.density = chains.Network, chains.base()
+	c.Whitening, c.Regularisation = chains.Whitening, chains.Regularisation
+	return c
+}
+
 // DataTrainer trains a network by a loss over rows of data. Batches are drawn and coupled on the host, a few steps ahead while the device
 // is working. This changes no bit, since all random numbers are counter-based.
 type DataTrainer struct {
@@ -98,8 +112,11 @@ func NewDataTrainer(b *backend.Backend, cfg DataConfig) (*DataTrainer, error) {
 	}
 	shards := newShardGroup(t.cfg.Layout, cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync)
 	shards.rounded = newAllReduce(shards.sync, cfg.Averaging)
-	c := learn.Config{Network: cfg.Network, Loss: cfg.Loss, Optimizer: cfg.Optimizer, Seed: cfg.Seed}
-	if cfg.ContextBase != nil {
+	c := learn.Config{Network: cfg.Network, Loss: cfg.Loss, Optimizer: cfg.Optimizer, Seed: cfg.Seed,
+		Whitening: cfg.Whitening, Regularisation: cfg.Regularisation, Frame: cfg.Frame}
+	if cfg.density != nil {
+		c.Base = cfg.density
+	} else if cfg.ContextBase != nil {
 		c.Base = cfg.ContextBase
 	} else if cfg.Base != nil {
 		c.Base = cfg.Base
@@ -242,7 +259,7 @@ func (t *DataTrainer) part(p prepared, i int) prepared {
 			}
 		}
 		take(p.source, c.FromSource)
-		take(p.rows, c.Rows-c.FromSource)
+		take(backend.To32(t.cfg.Frame.Whiten(backend.To64(p.rows))), c.Rows-c.FromSource)
 	}
 	return p
 }
@@ -254,6 +271,7 @@ func (t *DataTrainer) pair(p *prepared) error {
 	}
 	dim := t.cfg.Network.Dim()
 	u := rng.New(t.cfg.Seed, rng.Coupling, uint64(p.step), uint32(t.cfg.Group))
+	source, rows := backend.To64(p.source), t.cfg.Frame.Whiten(backend.To64(p.x))
 	var pairing couplings.Pairing
 	var err error
 	if t.cfg.WithinClasses {
@@ -261,9 +279,9 @@ func (t *DataTrainer) pair(p *prepared) error {
 		for i, y := range p.labels {
 			labels[i] = int(y)
 		}
-		pairing, err = couplings.PairWithinClasses(t.cfg.Coupling, backend.To64(p.source), backend.To64(p.x), dim, labels, u.Float64)
+		pairing, err = couplings.PairWithinClasses(t.cfg.Coupling, source, rows, dim, labels, u.Float64)
 	} else {
-		pairing, err = t.cfg.Coupling.Pair(backend.To64(p.source), backend.To64(p.x), dim, u.Float64)
+		pairing, err = t.cfg.Coupling.Pair(source, rows, dim, u.Float64)
 	}
 	if err != nil {
 		return fmt.Errorf("engine: step %d: %w", p.step+1, err)
@@ -272,7 +290,7 @@ func (t *DataTrainer) pair(p *prepared) error {
 	case pairing.Data != nil && p.labels != nil:
 		return fmt.Errorf("engine: step %d: coupling: it creates new rows, whose labels are unknown: use another one for a conditional field", p.step+1)
 	case pairing.Data != nil:
-		p.x = backend.To32(pairing.Data)
+		p.x = backend.To32(t.cfg.Frame.Restore(pairing.Data))
 	default:
 		p.x = couplings.Take(p.x, dim, pairing.Index)
 		if p.labels != nil {

@@ -45,7 +45,7 @@ func (e Evaluator) evaluationGradients(steps int) float64 {
 // chainScans returns the largest numbers of scans of single chains: for the samples, and on a ladder that only measures log Z.
 func (e Evaluator) chainScans(steps int) (scans, forLogZ int) {
 	c, cost, lengths := e.Config, e.recipe().cost(), e.Lengths()
-	settings, chains, rungs := c.Evaluate, cost.sampleChains, c.Tempering.Rungs
+	settings, chains, rungs := c.Evaluate, cost.sampleChains, model.SampledRungs(e.Model)
 	drawing := (settings.Samples + chains - 1) / chains * e.chooseGap(e.Sampler().DefaultDraw(settings.Samples).Gap)
 	measured := lengths.Longest() * max(settings.Measure, drawing)
 	if c.CheckRecipe().IsPlain { // Ladders from other starts may take as long again to agree.
@@ -76,7 +76,7 @@ func (e Evaluator) chainScans(steps int) (scans, forLogZ int) {
 // so its samples need no more of these than log Z does.
 func (e Evaluator) chooseGap(usual int) int {
 	c := e.Config
-	if model.ReferenceMixture(e.Model) == nil || c.Tempering.Rungs == 1 || c.Evaluate.Measure == 0 {
+	if model.ReferenceMixture(e.Model) == nil || model.SampledRungs(e.Model) == 1 || c.Evaluate.Measure == 0 {
 		return usual
 	}
 	draws := (c.Evaluate.Samples + c.MeasuringChains() - 1) / c.MeasuringChains()

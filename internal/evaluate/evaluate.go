@@ -199,7 +199,7 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 		}
 		ev.Explorer += fmt.Sprintf(", short-run: %d steps %s for each sample", burn*e.Config.Sampler.Steps, from)
 	}
-	if e.Config.Tempering.Rungs > 1 {
+	if model.SampledRungs(e.Model) > 1 {
 		draws := (settings.Samples + e.Config.MeasuringChains() - 1) / e.Config.MeasuringChains()
 		o.Gap = e.chooseGap(o.Gap)
 		o.Scans, o.Stop = e.untilReliable(max(settings.Measure, draws*o.Gap))

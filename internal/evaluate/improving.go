@@ -45,7 +45,7 @@ func (e Evaluator) MeasuresLateGain(ev *Evaluation) bool {
 	switch {
 	case e.Kind() != model.Plain && e.Kind() != model.Discrete, !c.Model.FromFile() && !e.Own && !c.Train.KeepLatest:
 		return false
-	case c.Loss.Negatives() != losses.NegativesTempered || !c.Sampler.Adjusted(), ev.Kept != nil && *ev.Kept != ev.Step:
+	case c.Loss.Negatives() != losses.NegativesTempered && !c.CheckRecipe().IsPlain || !c.Sampler.Adjusted(), ev.Kept != nil && *ev.Kept != ev.Step:
 		return false
 	}
 	return ev.samples != nil && len(ev.samples.X) > e.Data.Dim && e.Test.N() > 1 && ev.Withheld == ""

@@ -56,10 +56,7 @@ func (e plainRecipe) checkGradients(int) float64 {
 	if e.evaluator.recipe().cost().quadrature {
 		return energyGradients * maxMonitoredStates
 	}
-	rungs := c.Tempering.Rungs
-	if rungs < 2 {
-		rungs = model.DefaultRungs
-	}
+	rungs := model.MeasuredRungs(e.model)
 	scans, ofScan := c.Evaluate.Scans+c.Evaluate.Measure, e.evaluator.stepGradients()
 	if c.Evaluate.CheckScans > 0 {
 		scans = 2 * c.Evaluate.CheckScans
@@ -96,10 +93,7 @@ func (e plainRecipe) plannedStages(ctx context.Context) []plan.Stage {
 	}
 	stages := []plan.Stage{drawing}
 	if logZ > 0 {
-		rungs := c.Tempering.Rungs
-		if rungs < 2 {
-			rungs = model.DefaultRungs
-		}
+		rungs := model.MeasuredRungs(e.model)
 		ladder := model.LadderStage(e.model, "log Z", rungs, e.evaluator.recipe().cost().logZLadders)
 		ladder.Gradients, ladder.MaxGradients = float64(logZ)*each, float64(maxLogZ)*each
 		stages = append(stages, ladder)

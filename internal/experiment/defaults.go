@@ -16,7 +16,7 @@ import (
 // usualBatch is the default number of rows in a step, and of chains.
 const usualBatch = 128
 
-// usualSteps is the default length of a training on a file, unless its recipe has another one.
+// usualSteps is the default length of a training, unless its recipe has another one.
 const usualSteps = 3000
 
 // usualKL bounds a step on the path trajectory: ten such steps, between two adaptation points, keep a third of the swaps with the last earlier
@@ -71,7 +71,7 @@ func (c *Config) fillLossKind() {
 func (c *Config) fillStructure() {
 	c.fillLossKind()
 	fill(c, "loss.compat", &c.Loss.Compat, "none")
-	c.fillSection("loss", c.Loss.WithDefaults())
+	c.fillLoss()
 	c.fillBatch(usualBatch)
 	fill(c, "model.kind", &c.Model.Kind, pick(c.transport(), "time_mlp", "mlp"))
 	if c.Model.FromFile() {
@@ -88,9 +88,7 @@ func (c *Config) fillStructure() {
 	if c.hasBuffer() {
 		c.fillBuffer()
 	}
-	if c.Data.Path != "" {
-		c.fillSteps(c.usualLength())
-	}
+	c.fillSteps(c.usualLength())
 }
 
 func (c *Config) fillLadder() {
@@ -260,7 +258,7 @@ func (c *Config) UsualRate() schedules.Config {
 		return c.familyRates()
 	case c.likeTorchEBM() || c.Optimizer.Kind == "sgd":
 		return schedules.Constant(1e-3)
-	case !c.hasTunedChains() && !c.hasDomain():
+	case !c.hasTunedChains() && !c.hasDomain() && !c.followsPlainRecipe() && !c.CheckRecipe().IsPlain:
 	case c.numWeights() > 0:
 		start = rateOfWeights(c.numWeights()) * pick(c.classifyPhysical() == manyBodies, systemRateFactor, c.chooseRateFactor())
 	case c.Model.Kind == "mlp" || c.Model.Kind == "mixture":
@@ -276,7 +274,7 @@ func (c *Config) usualSampler() string {
 	switch {
 	case c.Model.IsField() && c.scores():
 		return "langevin" // a score has no energy for an accept test
-	case c.Model.IsField() || c.flowsByDefault():
+	case c.Model.IsField() || c.flowsByDefault() && !c.followsPlainRecipe():
 		return "flow"
 	case c.Loss.Teaches() == losses.Descent:
 		return "gradient_descent" // the energy has minima at the data, but defines no distribution
@@ -291,7 +289,7 @@ func (c *Config) usualSampler() string {
 // usualBase is the default of model.base, the distribution that the network corrects.
 func (c *Config) usualBase() string {
 	switch {
-	case c.independentStart() || !c.Tempering.Fresh() || c.onNoise():
+	case c.independentStart() || !c.Tempering.Fresh() && !c.followsPlainRecipe() || c.onNoise():
 		return "none"
 	case c.discrete():
 		return "sites"

@@ -43,17 +43,18 @@ func (c *Config) CheckRecipe() RecipeStatus {
 		return at(NoRecipe, "sampler.clamp", "")
 	case !c.hasFreeReference() || m.Transform == "auto":
 		return at(RecipeAllowsMixture, "model.kind", m.Kind)
-	case t.Reference != mixtureReference && c.Loss.Chains() && c.Loss.Kind != temperedCD:
-		return at(RecipeAllowsMixture, "loss.kind", c.Loss.Kind)
-	case t.Reference != mixtureReference && t.Rungs == 1:
+	case t.Reference != mixtureReference && c.Loss.Kind != temperedCD && c.Train.Whiten == nil:
+		key, setting := c.nameBareMethod()
+		return at(RecipeAllowsMixture, key, setting)
+	case t.Reference != mixtureReference && t.Rungs == 1 && c.Loss.Kind == temperedCD:
 		return at(RecipeAllowsMixture, "tempering.rungs", "1")
 	case t.Reference != mixtureReference:
 		return at(RecipeAllowsMixture, "tempering.reference", t.Reference)
-	case !c.Loss.Chains():
+	case !c.Loss.Chains() && c.Train.Whiten == nil:
 		return at(RecipeMixture, "loss.kind", c.Loss.Kind)
 	case m.Base != flatBase && m.Base != studentBase:
 		return at(RecipeMixture, "model.base", m.Base)
-	case c.Loss.Kind != temperedCD && c.Loss.Kind != plainPCD:
+	case !c.hasKnownScale():
 		return at(RecipeWall, "loss.kind", c.Loss.Kind)
 	case !value(c.Train.Whiten) && c.Optimizer.Kind == "sgd":
 		return at(RecipeWall, "optimizer.kind", "sgd")
@@ -63,11 +64,11 @@ func (c *Config) CheckRecipe() RecipeStatus {
 	return at(WholeRecipe, "", "")
 }
 
-// describeLostRecipe warns if a setting keeps a new run of a dense network from its recipe; else it returns "". The recipe is meant for
-// losses with chains, and a program's own loop has its own optimizer.
+// describeLostRecipe warns if a setting keeps a new run of a dense network from its recipe; else it returns "". Some losses have no use
+// for it, and a program's own loop has its own optimizer.
 func (c *Config) describeLostRecipe() string {
 	status := c.CheckRecipe()
-	if status.Level == WholeRecipe || c.recipe != plainRecipe || !c.Loss.Chains() || c.discrete() || len(c.Model.Periodic) > 0 ||
+	if status.Level == WholeRecipe || c.recipe != plainRecipe || !c.Loss.Chains() && !c.comparesGradients() || c.Model.IsField() || c.discrete() || len(c.Model.Periodic) > 0 ||
 		c.facts.ownLoop || c.likeTorchEBM() || c.Data.IsTable() && !c.hasOwnNetwork() {
 		return ""
 	}
@@ -93,9 +94,9 @@ func (c *Config) fillDense() {
 	fill(c, "train.search_points", &c.Train.SearchPoints, regularise.UsualSearchPoints)
 	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0, "soap", "adam"))
 	fill(c, "optimizer.weight_decay", &o.WeightDecay, 0)
-	hasOneRowPerChain := c.Train.Epochs > 0 || c.countTermsOfNegatives() > 0 // A number of epochs keeps its steps.
+	hasOneRowPerChain := c.Train.Epochs > 0 || c.countTermsOfNegatives() > 0 || c.startsAtData() // A number of epochs keeps its steps.
 	c.fillBatch(pick(hasOneRowPerChain, 1, rowsPerChain) * usualBatch)
-	if c.Train.Batch > 0 {
+	if c.Train.Batch > 0 && !c.startsAtData() {
 		c.fillChains(countChainsOfBatch(c.Train.Batch))
 	}
 }
@@ -133,7 +134,7 @@ func (c *Config) chooseBaseOfBlend() string {
 
 // validateStudent checks what model.base: student depends on.
 func (c *Config) validateStudent() (errs clashes) {
-	isPlain := c.hasFreeReference() && c.Loss.Chains() && len(c.Model.Periodic) == 0 && c.Model.Transform != "auto"
-	errs.when(c.Model.Base == studentBase && !isPlain, "model.base: student needs a plain energy of real numbers without periods, and a loss with chains: use flat or gaussian")
+	isPlain := c.hasFreeReference() && (c.Loss.Chains() || c.CheckRecipe().IsPlain) && len(c.Model.Periodic) == 0 && c.Model.Transform != "auto"
+	errs.when(c.Model.Base == studentBase && !isPlain, "model.base: student needs a plain energy of real numbers without periods, and a loss that fits its density: use flat or gaussian")
 	return errs
 }

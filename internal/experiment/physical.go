@@ -129,7 +129,7 @@ func (c *Config) fillHardCores() {
 		spacing = 1.4
 	)
 	s := c.sizeOf(c.Data)
-	if !c.hasDomain() && c.Model.Base != flatBase || !c.hasEnergyOfStates() || len(s.probedRows) == 0 || !c.networkIsStructured(s) {
+	if !c.hasBuffer() || !c.hasDomain() && c.Model.Base != flatBase || !c.hasEnergyOfStates() || len(s.probedRows) == 0 || !c.networkIsStructured(s) {
 		return
 	}
 	steepness := min(c.steepness(s), maxSteepness)
@@ -139,7 +139,7 @@ func (c *Config) fillHardCores() {
 	fill(c, "buffer.init", &c.Buffer.Init, "data")
 	t, decades := &c.Tempering, math.Round(math.Log10(steepness))
 	rungs := pick(t.Rungs > 0, t.Rungs, rungsPerDecade*int(decades))
-	if c.isSet("tempering.betas") || c.isSet("tempering.ladder") || rungs < 3 {
+	if c.isSet("tempering.betas") || c.isSet("tempering.ladder") || rungs < 3 || c.Loss.Negatives() != losses.NegativesTempered {
 		return
 	}
 	betas := make([]float64, rungs)

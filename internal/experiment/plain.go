@@ -11,8 +11,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// This file is the recipe of a plain energy that learns by maximum likelihood on a ladder of temperatures. It is the same for networks of
-// PyTorch, JAX and Go, and for the built-in MLP and registered kinds on a file. dense.go adds what dense networks get, and physical.go the chains of other energies on a domain.
+// This file is the recipe of a plain energy. It is the same for all losses of losses.go, for networks of PyTorch, JAX and Go, and for the
+// built-in MLP and registered kinds on a file. dense.go adds what dense networks get, and physical.go the chains of other energies on a domain.
 // docs/decisions/051-plain-recipe.md has the reasons, and benchmarks/learning measures the numbers.
 
 const (
@@ -73,7 +73,7 @@ func (c *Config) learnsOnTemperatures() bool {
 
 // followsPlainRecipe reports whether a new run gets this recipe. Images and alignments do not, since a short ladder cannot measure their log Z.
 func (c *Config) followsPlainRecipe() bool {
-	if c.recipe != plainRecipe || c.facts.earlier != nil || c.Data.Aligned() || !c.learnsOnTemperatures() {
+	if c.recipe != plainRecipe || c.facts.earlier != nil || c.Data.Aligned() || !c.suitsRecipe() {
 		return false
 	}
 	isGeneral := cmp.Or(c.Model.Kind, "mlp") == "mlp" || c.Model.IsRegistered()
@@ -83,14 +83,14 @@ func (c *Config) followsPlainRecipe() bool {
 // fillPlainModel sets the domain, the base, the coordinates and the ladder.
 func (c *Config) fillPlainModel() {
 	c.fillLossKind()
-	if !c.hasBuffer() || c.likeTorchEBM() {
+	if !c.hasBuffer() && !c.followsPlainRecipe() || c.likeTorchEBM() {
 		return
 	}
 	c.fillOneRung()
 	if chains := c.Tempering.Chains; chains > 0 && c.countTermsOfNegatives() > 0 {
 		fill(c, "train.batch", &c.Train.Batch, chains)
 	}
-	if c.learnsOnTemperatures() {
+	if c.learnsOnTemperatures() || c.followsPlainRecipe() {
 		c.fillScaling()
 		c.fillBase()
 		c.fillHardCores()
@@ -115,19 +115,24 @@ func (c *Config) fillPlainModel() {
 	}
 }
 
-// fillOneRung keeps the mixture for a dense network with tempering.rungs: 1 or persistent CD, and with it the recipe. The run then lacks only
-// the hotter rungs and the swaps. Other kernels than MALA and HMC make no proposals from the mixture.
+// fillOneRung keeps the mixture for a dense network with tempering.rungs: 1, and with it the recipe. The run then lacks only the hotter
+// rungs and the swaps. Other kernels than MALA and HMC make no proposals from the mixture.
 func (c *Config) fillOneRung() {
-	kind, isPCD := cmp.Or(c.Sampler.Kind, "mala"), c.Loss.Kind == plainPCD
-	if c.Tempering.Rungs != 1 && !isPCD || kind != "mala" && kind != "hmc" || c.facts.ownLoop || c.Model.Base == "none" || c.Data.IsTable() && !c.hasOwnNetwork() {
+	kind, isTempered := cmp.Or(c.Sampler.Kind, "mala"), c.Loss.Negatives() == losses.NegativesTempered
+	if c.Tempering.Rungs != 1 && isTempered || kind != "mala" && kind != "hmc" || c.facts.ownLoop || c.Model.Base == "none" {
 		return
 	}
 	longer := *c
-	longer.Tempering.Rungs, longer.Loss.Kind = rungsFromMixture, pick(isPCD, temperedCD, c.Loss.Kind)
-	if c.CheckRecipe().Level > NoRecipe && longer.classifyNetwork() == denseNetwork && !c.sizeOf(c.Data).isOfPotential() {
-		fill(c, "tempering.rungs", &c.Tempering.Rungs, 1)
-		fill(c, "tempering.reference", &c.Tempering.Reference, mixtureReference)
-		// Without a ladder the step size would be fixed, and the number of steps cannot follow the lag.
+	if isTempered {
+		longer.Tempering.Rungs = rungsFromMixture
+	}
+	isTable := isTempered && c.Data.IsTable() && !c.hasOwnNetwork()
+	if isTable || c.CheckRecipe().Level == NoRecipe || longer.classifyNetwork() != denseNetwork || c.sizeOf(c.Data).isOfPotential() {
+		return
+	}
+	fill(c, "tempering.rungs", &c.Tempering.Rungs, max(1, len(c.Tempering.Betas)))
+	fill(c, "tempering.reference", &c.Tempering.Reference, mixtureReference)
+	if c.Loss.Chains() { // Without a ladder the step size would be fixed, and the number of steps cannot follow the lag.
 		fill(c, "sampler.target_accept", &c.Sampler.AcceptTarget, new(samplers.Config{Kind: kind}.WithDefaults().TargetAccept()))
 	}
 }
@@ -139,7 +144,7 @@ func (c *Config) fillScaling() {
 	if !c.hasDefault(key) || c.facts.ownRows != nil || c.facts.ownLoop || c.classifyNetwork() != denseNetwork {
 		return
 	}
-	inUnits := []string{"loss.data_noise", "loss.terms", "model.periodic", "sampler.box", "sampler.clamp", "buffer.point"}
+	inUnits := []string{"loss.data_noise", "loss.sigma", "loss.sigma_max", "loss.terms", "model.periodic", "sampler.box", "sampler.clamp", "buffer.point"}
 	usesUnits := value(c.Data.Subtract) != 0 || slices.ContainsFunc(inUnits, func(key string) bool { return !c.field(key).IsZero() })
 	if s := c.sizeOf(c.Data); !usesUnits && s.offset.Exceeds(whiten.MaxLayerOffset) && c.networkHasOtherUnits(s) {
 		c.Data.Standardise = new(true)
@@ -233,7 +238,7 @@ func (c *Config) fillReference() {
 	keepsRungs := c.facts.ownLoop || len(t.Betas) > 0 || cmp.Or(t.Placement, "ladder") != "ladder" || c.classifyNetwork() == structuredNetwork
 	kind := cmp.Or(c.Sampler.Kind, "mala")
 	makesProposals := kind == "mala" || kind == "hmc" // Other kernels get the draws of the reference only by swaps.
-	if t.Reference == mixtureReference && makesProposals && !keepsRungs {
+	if t.Reference == mixtureReference && makesProposals && !keepsRungs && c.Loss.Negatives() == losses.NegativesTempered {
 		fill(c, "tempering.rungs", &t.Rungs, rungsFromMixture)
 	}
 }

@@ -238,7 +238,7 @@ func (c *Config) validateTable() []error {
 	case m.Transform == "auto" && c.Loss.DataNoise != 0:
 		return []error{advice.Keyf("model.transform", "auto with loss.data_noise, which is in the units of the data: want transform: none, or no noise")}
 	}
-	if why := c.mixtureFault(); why != "" && (c.ownUnits() || c.hasDomain() || !c.Loss.Chains()) {
+	if why := c.mixtureFault(); why != "" && (c.ownUnits() || c.hasDomain() || !c.Loss.Chains() && !c.CheckRecipe().IsPlain) {
 		return []error{advice.Keyf("model.base", "mixture cannot be combined with %s, or base: gaussian", why)}
 	}
 	return nil

@@ -205,7 +205,7 @@ func validateTrain(c sections.Train) error {
 	var errs clashes
 	_ = errs.when(c.Steps < 0 || c.Steps > math.MaxInt32, "steps: %d, want 1 to %d", c.Steps, math.MaxInt32) ||
 		errs.when(c.Epochs < 0 || c.Epochs > 1_000_000_000, "epochs: %d, want 1 to 1000000000", c.Epochs) ||
-		errs.when(c.Steps == 0 && c.Epochs == 0 && c.MaxTime == 0, "steps: missing or 0, want steps or epochs, such as steps: 5000") ||
+		errs.when(c.Steps == 0 && c.Epochs == 0 && c.MaxTime == 0, "steps: 0, want at least 1, or leave the key out") ||
 		errs.when(c.Steps != 0 && c.Epochs != 0, "epochs: %d and steps: %d, set only one of the two", c.Epochs, c.Steps)
 	errs.when(c.Batch < 1 || c.Batch > math.MaxInt32, "batch: %d, want at least 1", c.Batch)
 	errs.when(c.Split < 1 || c.Batch > 0 && c.Batch%c.Split != 0, "split: %d, want a divisor of batch, %d", c.Split, c.Batch)

@@ -158,6 +158,10 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		m.chains.Spec.Kernel = o.Kernel
 		if cfg.Loss.Chains() {
 			m.chains.Spec.Objective = loss
+		} else if loss == nil {
+			if err := m.whitener().whitenLoss(); err != nil {
+				return nil, err
+			}
 		}
 	}
 	if err := m.addTerms(); err != nil {

@@ -66,6 +66,9 @@ func (m *Model) teacherWeights(path string) ([]float32, error) {
 // dataConfig returns the configuration of a training without chains on a backend.
 func (m *Model) dataConfig(b *backend.Backend) engine.DataConfig {
 	cfg := m.data
+	if m.Kind() == Plain && m.Config.CheckRecipe().IsPlain { // The loss sees the energy that the ladder measures.
+		cfg = cfg.WithEnergyOf(m.training().Spec)
+	}
 	if m.teacher != nil {
 		cfg.Coupling = m.teacher.Coupling(b)
 	}

@@ -30,13 +30,15 @@ func (m plainRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 	switch s := m.model.Config.Sampler; {
 	case m.model.IsShortRun():
 		return m.sampler.sampleShortRun(ctx, b, w, o)
+	case s.IsFlow() && m.model.data.Frame != nil:
+		return m.sampleFlowInFrame(ctx, b, w, o)
 	case s.IsFlow() && m.model.Base != nil: // along −∇E itself, whatever the temperature of the loss
 		return m.sampler.sampleSeparately(ctx, b, m.sampler.separateRuns(models.WithBase(m.model.Network.(models.Energy), *m.model.Base), w, o), o)
 	case s.IsFlow():
 		return m.sampler.sampleSeparately(ctx, b, m.sampler.separateRuns(m.model.Network, w, o), o)
 	case s.Settles():
 		return m.sampler.sampleSeparately(ctx, b, m.sampler.separateRuns(m.model.chains.Spec.Energy(), w, o), o)
-	case m.model.Config.Tempering.Rungs > 1:
+	case SampledRungs(m.model) > 1:
 		return m.sampler.sampleLadder(ctx, b, w, o)
 	}
 	t, err := startedAt(b, m.sampler.chainsConfig(w, o.Seed, m.model.chains.Spec.Chains), w.Theta)
@@ -45,6 +47,20 @@ func (m plainRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot,
 	}
 	defer t.Close()
 	return m.sampler.sampleChains(ctx, t, o, chainOptions{})
+}
+
+// sampleFlowInFrame follows the gradient of the energy in the coordinates in which its loss has carried noise to the rows.
+func (m plainRecipe) sampleFlowInFrame(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
+	frame := m.model.data.Frame
+	run := m.sampler.separateRuns(frame.Energy(withoutBlend(m.model.chains.Spec).Energy()), w, o)
+	if run.Start != nil {
+		run.Start = backend.To32(frame.Whiten(backend.To64(run.Start)))
+	}
+	s, err := m.sampler.sampleSeparately(ctx, b, run, o)
+	if s != nil {
+		s.X = backend.To32(frame.Restore(backend.To64(s.X)))
+	}
+	return s, err
 }
 
 func (m plainRecipe) restrict(context.Context, *backend.Backend, Snapshot, *Samples, uint64) error {

@@ -17,6 +17,27 @@ import (
 // DefaultRungs is the default number of rungs if the experiment has no ladder.
 const DefaultRungs = 8
 
+// SampledRungs returns the rungs on which a model is sampled. A plain energy gets a ladder even if its training has none.
+func SampledRungs(m *Model) int {
+	c := m.Config
+	if c.Tempering.Rungs > 1 || !c.CheckRecipe().IsPlain || !c.Sampler.Adjusted() {
+		return c.Tempering.Rungs
+	}
+	return MeasuredRungs(m)
+}
+
+// MeasuredRungs returns the rungs on which log Z is measured.
+func MeasuredRungs(m *Model) int {
+	const rungsFromMixture = 3
+	switch c := m.Config; {
+	case c.Tempering.Rungs > 1:
+		return c.Tempering.Rungs
+	case ReferenceMixture(m) != nil && c.Buffer.Size == 0: // Stored runs with persistent chains were validated on the longer ladder.
+		return rungsFromMixture
+	}
+	return DefaultRungs
+}
+
 // ExactSampler returns MALA with the steps of a sampler without a Metropolis test. The steps of a flow are not those of a chain.
 func ExactSampler(s samplers.Config) samplers.Config {
 	if s.IsFlow() {
@@ -41,8 +62,8 @@ func (sm Sampler) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.Samp
 	}
 	cfg := engine.SamplerConfig{Spec: m.chains.Spec, Tempering: m.chains.Tempering.WithDefaults(), StepsBefore: w.Step, Start: sm.initialAdaptation(w), Beside: w.trainer}
 	if cfg.Spec.Rungs < 2 {
-		cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Tempering.Path, cfg.Tempering.Ladder = DefaultRungs, nil, "linear", "adaptive"
-		cfg.Spec.Rungs = DefaultRungs
+		cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Tempering.Path, cfg.Tempering.Ladder = MeasuredRungs(m), nil, "linear", "adaptive"
+		cfg.Spec.Rungs = cfg.Tempering.Rungs
 		cfg.Start = engine.Adapted{}
 		m.recipe().addLadder(&cfg)
 	}
@@ -157,9 +178,9 @@ func allowMoreRungs(m *Model, cfg engine.SamplerConfig, o sampling.TemperOptions
 // LimitRungs returns the rungs up to which the experiment's ladder may grow in an evaluation, see [allowMoreRungs].
 func LimitRungs(m *Model) int {
 	if t := m.Config.Tempering; ReferenceMixture(m) != nil && t.Ladder == "adaptive" {
-		return max(t.Rungs, maxRungsFromMixture)
+		return max(SampledRungs(m), maxRungsFromMixture)
 	}
-	return m.Config.Tempering.Rungs
+	return SampledRungs(m)
 }
 
 // LogZConfig returns the configuration for measuring log Z, with an exact kernel and a reference whose Z is known. The power path has no such

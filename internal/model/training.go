@@ -93,6 +93,9 @@ func (m *Model) training() engine.TrainerConfig {
 	cfg.Spec.Past = cfg.Tempering.Path == tempering.PathTrajectory
 	cfg.Spec.Sampler.Steps = cmp.Or(m.Config.Train.ChainSteps, cfg.Spec.Sampler.Steps)
 	cfg.MaxScans = m.Config.Train.MaxScans
+	if cfg.Spec.FromData { // Its chains are to stay near their rows, so the mixture only gives them their units.
+		cfg.Spec.Sampler.Independent = m.Config.Sampler.Independent
+	}
 	return cfg
 }
 
@@ -106,6 +109,7 @@ func (m *Model) configureOptimizer() learn.OptimizerConfig {
 // buildData configures the training for a loss without chains.
 func (m *Model) buildData(loss losses.Loss) (err error) {
 	cfg := m.Config
+	isWhitened := loss == nil && cfg.WhitensLoss() // Its frame has the temperature.
 	if loss == nil {
 		if loss, err = cfg.Loss.Build(); err != nil {
 			return err
@@ -119,7 +123,7 @@ func (m *Model) buildData(loss losses.Loss) (err error) {
 	if m.Contexts().AreClasses() { // the network gets them as contexts
 		m.data.Classes = 0
 	}
-	if t, ok := loss.(losses.Tempered); ok && m.Field() == nil {
+	if t, ok := loss.(losses.Tempered); ok && m.Field() == nil && !isWhitened {
 		tau, normalisable := t.Temperature()
 		m.data.Temperature, m.NoLaw = tau, !normalisable
 	}

@@ -51,7 +51,7 @@ func (d *Descent) Negatives(c *losses.Chains, starts []float32, step int, shard 
 // walked returns the chains after n steps.
 func (d *Descent) walked(c *losses.Chains, n int, in programs.Nodes) *Node {
 	x, dim := in["chains"], d.Network.Dim()
-	energy := d.model(models.Unpack(d.Network, in["theta"]), in).Energy
+	energy := d.Frame.Show(d.model(models.Unpack(d.Network, in["theta"]), in).Energy)
 	source := samplers.NewSource(in["key"], dtypes.Float32, n*samplers.NormalCount(c.Rows, dim))
 	for m := range n {
 		_, grad := models.EnergyAndGrad(energy, x)

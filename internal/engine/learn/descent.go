@@ -42,6 +42,8 @@ type Config struct {
 	Whitening *whiten.Preconditioner
 	// Regularisation is added to the loss of an energy once in a step, see [Descent.Prepare]; nil for none. Its type is not part of the API.
 	Regularisation *regularise.Terms
+	// Frame has the coordinates of the chains of a loss, see [Descent.Negatives]; nil for those of the states.
+	Frame *whiten.Frame
 }
 
 // Descent has the parameters and the optimizer's state, and moves them against the gradient of a loss: directly, or with the sum of the

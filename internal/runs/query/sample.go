@@ -198,7 +198,7 @@ func (m *Model) samplesOf(states *model.Samples) *Samples {
 }
 
 // HasLadder reports whether a run is sampled with several rungs.
-func (m *Model) HasLadder() bool { return m.run.Parts.Config.Tempering.Rungs > 1 }
+func (m *Model) HasLadder() bool { return model.SampledRungs(m.run.Parts) > 1 }
 
 // drawOptions plans the sampling of a run, and refuses the settings that do not suit its recipe.
 func (m *Model) drawOptions(r SampleRequest) (o model.DrawOptions, err error) {

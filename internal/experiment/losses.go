@@ -1,0 +1,85 @@
+package experiment
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
+)
+
+// This file has all that the recipe of plain.go and dense.go asks about the loss. The recipe belongs to the network and the rows, and the
+// loss chooses the gradient.
+
+// suitsRecipe reports whether held-out rows can judge what the loss learns, by their likelihood on a ladder of temperatures.
+func (c *Config) suitsRecipe() bool { return c.learnsOnTemperatures() || c.learnsWithoutLadder() }
+
+// learnsWithoutLadder reports whether the loss fits exp(−E) to the rows in another way than by tempering. model.base: none, and samplers
+// that do not aim at exp(−E), ask for the bare method.
+func (c *Config) learnsWithoutLadder() bool {
+	l, s := c.Loss, c.Sampler
+	switch {
+	case l.Negatives() == losses.NegativesTempered || l.Kind == shortRun || c.likeTorchEBM() || c.facts.ownLoop:
+		return false
+	case c.transport() || c.Model.IsField() || c.Model.Base == "none" || cmp.Or(c.Tempering.Path, "linear") != "linear":
+		return false
+	case s.Kind != "" && !(samplers.Config{Kind: s.Kind, Test: s.Test}).WithDefaults().Adjusted():
+		return false
+	case l.Kind == energyMatching: // Without its contrastive part it learns only a flow.
+		return !l.LambdaCD.IsConstant(0) && (l.EpsilonMax == nil || *l.EpsilonMax > 0) && !(s.Kind == "" && c.hasKeysOfFlow())
+	case l.Chains() || c.comparesGradients() || l.Kind == customLoss:
+		return true
+	}
+	added, err := l.Over(1).Build() // a kind of a program
+	_, hasTemperature := added.(losses.Tempered)
+	return err == nil && !hasTemperature
+}
+
+// hasKeysOfFlow reports whether the section sampler has keys that chains do not read.
+func (c *Config) hasKeysOfFlow() bool {
+	chains := c.Sampler
+	chains.Kind = "mala"
+	return chains.WithDefaults().Validate() != nil
+}
+
+// comparesGradients reports whether the loss is one of those whose value has the units of the rows.
+func (c *Config) comparesGradients() bool {
+	return slices.Contains([]string{"score_matching", "sliced_score_matching", "denoising_score_matching", energyMatching}, c.Loss.Kind)
+}
+
+// hasKnownScale reports whether the loss is about as large as a log-likelihood, so that the prior and the search can be weighed against it.
+func (c *Config) hasKnownScale() bool {
+	return slices.Contains([]string{temperedCD, plainPCD, plainCD}, c.Loss.Kind) || c.comparesGradients()
+}
+
+// WhitensLoss reports whether the loss of the section sees the rows and the energy in whitened coordinates. That of SGD is left as it
+// is, since its rate has units.
+func (c *Config) WhitensLoss() bool {
+	return c.comparesGradients() && c.CheckRecipe().IsPlain && c.Optimizer.Kind != "sgd"
+}
+
+// StatesNoise reports whether the loss has a σ in the units of the rows. Without one, a whitened loss has the default of its kind in its
+// own coordinates.
+func (c *Config) StatesNoise() bool { return c.Loss.Sigma.Kind != "" || c.Loss.SigmaMax != nil }
+
+// fillLoss sets the keys of the loss's kind.
+func (c *Config) fillLoss() {
+	full := c.Loss.WithDefaults()
+	if c.WhitensLoss() {
+		full.Sigma = schedules.Config{}
+	}
+	c.fillSection("loss", full)
+}
+
+// nameBareMethod returns the key and the value with which a loss without a ladder has no recipe.
+func (c *Config) nameBareMethod() (key, setting string) {
+	switch {
+	case c.Loss.Kind == shortRun || c.transport():
+	case c.Sampler.Kind != "" && !c.Sampler.Adjusted():
+		return "sampler.kind", c.Sampler.Kind
+	case c.isGiven("model.base") && c.Model.Base == "none":
+		return "model.base", c.Model.Base
+	}
+	return "loss.kind", c.Loss.Kind
+}

@@ -1,0 +1,67 @@
+package model
+
+import (
+	"cmp"
+	"math"
+
+	"gonum.org/v1/gonum/stat"
+
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
+)
+
+// This file takes the units of the rows out of the losses that compare gradients; docs/decisions/051-plain-recipe.md has the reasons.
+
+// whitenLoss shows the rows and the energy to the loss of the section in whitened coordinates, if the experiment asks for that. Noise of a
+// stated width stays in the units of the rows, and its loss only gets a factor.
+func (wh whitener) whitenLoss() error {
+	m, cfg := wh.model, wh.model.Config
+	if !cfg.WhitensLoss() || m.Kind() != Plain {
+		return nil
+	}
+	columns, err := m.gaussian(1)
+	if err != nil {
+		return advice.Keyf("data", "%w", err)
+	}
+	q, in := m.fittedMixture(), m.coordinates
+	if q == nil {
+		q, in = toMixture(&columns), domain.Coordinates{}
+	}
+	loss := &whiten.Loss{Loss: m.data.Loss, Frame: whiten.NewFrame(q, in, cmp.Or(findTemperature(m.data.Loss), 1))}
+	width := 1.0 // of the rows, in the units of the loss
+	switch l := loss.Loss.(type) {
+	case losses.EnergyMatching:
+		if cfg.StatesNoise() {
+			loss.StatedNoise = "smoothing"
+		}
+	case losses.DenoisingScoreMatching:
+		if cfg.StatesNoise() {
+			loss.Frame = nil
+			width = float64(float32(stat.GeometricMean(columns.Std, nil)))
+		}
+		if l.Weighted {
+			width /= findLargestNoise(cfg.Loss.WithDefaults())
+		}
+	}
+	loss.Factor = width * width
+	m.data.Loss, m.data.Frame = loss, loss.Frame
+	return nil
+}
+
+// findTemperature returns the τ for which a loss fits exp(−E/τ) to the rows; 0 if it has none.
+func findTemperature(loss losses.Loss) (tau float64) {
+	if l, ok := loss.(losses.Tempered); ok {
+		tau, _ = l.Temperature()
+	}
+	return tau
+}
+
+// findLargestNoise returns the largest σ of a loss.
+func findLargestNoise(l losses.Config) float64 {
+	if l.SigmaMax != nil {
+		return *l.SigmaMax
+	}
+	return math.Max(l.Sigma.Start, l.Sigma.End)
+}
