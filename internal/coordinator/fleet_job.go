@@ -57,7 +57,7 @@ func (f *Fleet) Job(shards int, input []byte, notice func(string)) (*Fleet, erro
 	f.cfg.Steps = f.at // so that it opens no further generation
 	cfg := Config{
 		Layout: engine.Layout{Placement: "ladder", Split: shards, Chains: shards, Rungs: 1, Groups: 1}, Averaging: averaging.Config{Groups: 1}.WithDefaults(),
-		Steps: math.MaxInt32, Every: []int{1}, Waits: f.cfg.Waits, Notice: notice, Cooldown: f.cfg.Cooldown,
+		Steps: math.MaxInt32, Every: []int{1}, Waits: f.cfg.Waits, Opens: f.cfg.Opens, Notice: notice, Cooldown: f.cfg.Cooldown,
 		Experiment: f.cfg.Experiment,
 	}
 	j := newFleet(cfg, store, f.members, f.now)

@@ -351,8 +351,12 @@ func (f *Fleet) placeShards() (ids []string, err error) {
 		f.tokens, f.passing, f.thetas.kept = tokens, passing{}, nil
 		if f.job != nil {
 			f.job.training.generation = generation
+			from = f.job.training.at
 		}
 		f.members.setHolders(holders)
+		if f.cfg.Opens != nil {
+			f.cfg.Opens(from)
+		}
 		return ids, nil
 	}
 }

@@ -295,14 +295,15 @@ func (j *LedgerStore) durably(put func() (release func(), err error)) (release f
 // itself, whose contents only depend on the experiment.
 const PlatformPart = "platform"
 
-// PlatformOf returns the common platform of all replicas of an experiment; "" if it is unknown.
+// PlatformOf returns the platform of an experiment's replicas, which is that of the latest lease; "" if there is none.
 func PlatformOf(replicas []ledger.Replica) string {
+	var latest ledger.Replica
 	for _, r := range replicas {
-		if r.Platform != "" {
-			return r.Platform
+		if r.Token >= latest.Token {
+			latest = r
 		}
 	}
-	return ""
+	return latest.Platform
 }
 
 // Entry returns the ledger's command for a cut, and the blobs that it refers to, with the manifest last. It counts the walkers by their

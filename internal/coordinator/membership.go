@@ -1,6 +1,7 @@
 package coordinator
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -47,11 +48,20 @@ func newMembership(lead context.Context, who, platform string, store Store, now 
 }
 
 // recall takes over the leases from another coordinator. Each one counts as just renewed, since the time of its last renewal is unknown.
+// Those of another platform than the latest were over before that began, and only their end was not written.
 func (r *membership) recall(leases []Lease) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
+	if len(leases) == 0 {
+		return
+	}
+	latest := slices.MaxFunc(leases, func(a, b Lease) int { return cmp.Compare(a.Token, b.Token) })
 	for _, l := range leases {
+		if l.Platform != latest.Platform {
+			_ = r.store.End(l.Replica, l.Token, true) // as in expire
+			continue
+		}
+		r.mu.Lock()
 		r.registry.admit(r.now(), l.Register, l.Token)
+		r.mu.Unlock()
 	}
 }
 

@@ -46,6 +46,8 @@ type Config struct {
 	Warns func(text string)
 	// Reads is called whenever a replica joins a generation, with the data that it reads, see [replica.Experiment]. It may be nil.
 	Reads func(replica, rows string)
+	// Opens is called for each new generation, with the step of the training's cut from which it continues, or -1. It may be nil.
+	Opens func(from int)
 
 	// Servers returns the current URLs of the message servers, separated by commas; the coordinator sends changes to the replicas. nil: the
 	// URLs never change.
@@ -57,7 +59,7 @@ type Config struct {
 	Experiment replica.Offer // its Settings are a hash of its text, unless they are set
 	Layout     engine.Layout
 	Averaging  averaging.Config
-	Platform   string // required platform of the replicas, see replica.Platform; "": that of the first replica
+	Platform   string // required platform of the replicas, see replica.Platform; "": that of the replicas with a lease
 	Replicas   int    // number of replicas that must be there before the start
 	Steps      int    // in all
 	Every      []int  // the replicas stop after every multiple of these steps, so that the caller can ask them
@@ -200,7 +202,7 @@ func (d *natsMembers) pause() {
 func (d *natsMembers) waitFor(n int) error { return d.await(context.Background(), n) }
 
 func (d *natsMembers) serve(offer replica.Offer) error {
-	if err := d.blobs.Put(replica.OfferKey, replica.Encode(offer)); err != nil {
+	if err := d.blobs.Put(replica.OfferKey, offer.Encode()); err != nil {
 		return err
 	}
 	name, err := transport.ParseToken(d.who)

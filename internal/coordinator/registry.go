@@ -16,7 +16,8 @@ import (
 
 // registry holds the leases of the live replicas. It has no clock: the caller passes the time of each event.
 type registry struct {
-	platform string // required platform; "" until the first replica has registered
+	required string // the only platform that is ever admitted; "": that of the replicas with a lease, or any if there are none
+	platform string // of the latest lease, or else required
 	rows     string // required rows; "" until a replica has reported what it reads
 	ttl      time.Duration
 	members  map[string]*leaseHolder
@@ -30,28 +31,27 @@ type leaseHolder struct {
 	heard       time.Time
 	draining    bool // wants to leave
 	rows        string
+	platform    string
+	awaited     map[string]time.Time // since when replicas of other platforms wait for the end of this lease, by their ids
 
 	rival uint64 // incarnation of another process that wants the same id; 0: none
 	beats int    // signs of life since the rival registered
 }
 
 func newRegistry(platform string, ttl time.Duration) *registry {
-	return &registry{platform: platform, ttl: ttl, members: map[string]*leaseHolder{}}
+	return &registry{required: platform, platform: platform, ttl: ttl, members: map[string]*leaseHolder{}}
 }
 
 // claim checks whether a replica may have a lease, and returns the token of an existing one. The token is 0 if the lease must still be
 // written and admitted. A second process with the same id has to wait (transport.ErrNotReady), since the first one may be dead. It is
-// refused (transport.ErrFailed) after two signs of life from the first one: a single one may have been sent earlier. A replica with another
-// platform or other data is also refused (transport.ErrVersion).
+// refused (transport.ErrFailed) after two signs of life from the first one: a single one may have been sent earlier. A replica with other
+// data is also refused (transport.ErrVersion), and for another platform see checkPlatform.
 func (r *registry) claim(now time.Time, m transport.Register) (token uint64, err error) {
 	if _, err := transport.ParseToken(m.Replica); err != nil {
 		return 0, err
 	}
-	if r.platform != "" && m.Platform != r.platform {
-		if has, want := replica.VersionOf(m.Platform), replica.VersionOf(r.platform); has != want {
-			return 0, fmt.Errorf("%w: %s", transport.ErrVersion, replica.OtherVersion(m.Replica, has, want))
-		}
-		return 0, fmt.Errorf("%w: replica %s is %q, want %q: the numbers would differ", transport.ErrVersion, m.Replica, m.Platform, r.platform)
+	if err := r.checkPlatform(now, m); err != nil {
+		return 0, err
 	}
 	if r.rows != "" && m.Rows != "" && !rowset.ChecksumsAgree(m.Rows, r.rows) {
 		return 0, fmt.Errorf("%w: replica %s reads other data than the training: %s, want %s: copy the same files to every machine, or submit the experiment without --dir, which uploads them",
@@ -75,15 +75,51 @@ func (r *registry) claim(now time.Time, m transport.Register) (token uint64, err
 	return 0, nil
 }
 
-// admit begins a lease. The first one sets the required platform and data.
-func (r *registry) admit(now time.Time, m transport.Register, token uint64) {
-	if r.platform == "" {
-		r.platform = m.Platform
+// checkPlatform returns an error unless a replica has the platform of all that hold a lease. It has to wait (transport.ErrNotReady) while
+// they may be dead or want to leave, and is refused (transport.ErrVersion) when one that stays has been heard of in the meantime.
+func (r *registry) checkPlatform(now time.Time, m transport.Register) (err error) {
+	if r.required != "" && m.Platform != r.required {
+		return refusePlatform(m, r.required)
 	}
+	refused := false
+	for _, holder := range r.members {
+		if holder.platform == m.Platform {
+			continue
+		}
+		since, waits := holder.awaited[m.Replica]
+		switch {
+		case !waits:
+			holder.awaited[m.Replica] = now
+		case !holder.draining && holder.heard.Sub(since) > replica.Heartbeat/2: // An earlier sign of life may have been on its way.
+			refused = true
+		}
+		err = fmt.Errorf("%w: replica %s of another platform still holds a lease", transport.ErrNotReady, holder.id)
+	}
+	if !refused {
+		return err
+	}
+	for _, holder := range r.members {
+		delete(holder.awaited, m.Replica)
+	}
+	return refusePlatform(m, r.platform)
+}
+
+// refusePlatform returns the error for a replica that does not have the wanted platform.
+func refusePlatform(m transport.Register, want string) error {
+	if has, want := replica.VersionOf(m.Platform), replica.VersionOf(want); has != want {
+		return fmt.Errorf("%w: %s", transport.ErrVersion, replica.OtherVersion(m.Replica, has, want))
+	}
+	return fmt.Errorf("%w: replica %s is %q, want %q: the numbers would differ", transport.ErrVersion, m.Replica, m.Platform, want)
+}
+
+// admit begins a lease. The first one sets the required data.
+func (r *registry) admit(now time.Time, m transport.Register, token uint64) {
+	r.platform = m.Platform
 	if r.rows == "" || rowset.ChecksumExtends(m.Rows, r.rows) { // a cut of an earlier version lacks the full checksum
 		r.rows = m.Rows
 	}
-	r.members[m.Replica] = &leaseHolder{id: m.Replica, token: token, incarnation: m.Incarnation, heard: now, rows: m.Rows}
+	r.members[m.Replica] = &leaseHolder{id: m.Replica, token: token, incarnation: m.Incarnation, heard: now, rows: m.Rows,
+		platform: m.Platform, awaited: map[string]time.Time{}}
 }
 
 // require sets the required data, and returns the replicas that read other data. If rows lacks the full checksum, that of the replicas

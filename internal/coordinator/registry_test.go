@@ -38,12 +38,6 @@ func TestRegistry(t *testing.T) {
 	if _, err := register(2, "10", 2, "go"); !errors.Is(err, transport.ErrNotReady) {
 		t.Errorf("a second living process of the id: %v, want it to wait", err)
 	}
-	if _, err := register(2, "9", 3, "xla"); !errors.Is(err, transport.ErrVersion) {
-		t.Errorf("another platform: %v, want a refusal", err)
-	}
-	if _, err := register(2, "9", 3, "v1 on go"); !errors.Is(err, transport.ErrVersion) || !strings.Contains(err.Error(), "replica 9 is of version v1") {
-		t.Errorf("another version: %v, want the replica and its version", err)
-	}
 	if _, err := register(2, "a.b", 3, "go"); err == nil {
 		t.Error("an id with a dot was taken")
 	}
@@ -75,6 +69,59 @@ func TestRegistry(t *testing.T) {
 	}
 	if m.draining = true; !slices.Equal(r.alive(), []string{"10"}) {
 		t.Errorf("living: %v, want 10 alone, the other wants to leave", r.alive())
+	}
+}
+
+func TestAPlatformBindsOnlyWhileItsLeaseLasts(t *testing.T) {
+	at := func(s int) time.Time { return time.Unix(int64(1000+s), 0) }
+	first := transport.Register{Replica: "a", Incarnation: 1, Platform: "v1 on go"}
+	for _, tc := range []struct {
+		name, required, platform string
+		beats, drains            bool
+		meanwhile, after         error // while the lease of the first replica lasts, and after its end
+		says                     string
+	}{
+		{name: "the first is dead", platform: "v1 on xla", meanwhile: transport.ErrNotReady},
+		{name: "the first wants to leave", platform: "v2 on go", beats: true, drains: true, meanwhile: transport.ErrNotReady},
+		{name: "another backend", platform: "v1 on xla", beats: true, meanwhile: transport.ErrVersion, says: `want "v1 on go"`},
+		{name: "another version", platform: "v2 on go", beats: true, meanwhile: transport.ErrVersion, says: "replica b is of version v2"},
+		{name: "a process that trains itself", required: "v1 on go", platform: "v1 on xla", meanwhile: transport.ErrVersion, after: transport.ErrVersion},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			r := newRegistry(tc.required, 5*time.Second)
+			r.admit(at(0), first, 1)
+			r.members["a"].draining = tc.drains
+			second := transport.Register{Replica: "b", Incarnation: 2, Platform: tc.platform}
+			if _, err := r.claim(at(1), second); err == nil {
+				t.Fatal("two platforms have leases")
+			}
+			if tc.beats {
+				_, _ = r.beat(at(2), 1)
+			}
+			if _, err := r.claim(at(3), second); !errors.Is(err, tc.meanwhile) || !strings.Contains(err.Error(), tc.says) {
+				t.Errorf("beside the first: %v, want %v with %q", err, tc.meanwhile, tc.says)
+			}
+			r.expire(at(7))
+			if _, err := r.claim(at(7), second); !errors.Is(err, tc.after) {
+				t.Fatalf("after the first: %v, want %v", err, tc.after)
+			}
+			r.admit(at(7), second, 2)
+			if _, err := r.claim(at(8), first); err == nil {
+				t.Error("the first platform is back beside the second")
+			}
+		})
+	}
+}
+
+func TestANewLeaderRecallsOnlyTheLatestPlatform(t *testing.T) {
+	m := newMembership(t.Context(), "a", "", newMemoryStore(0), time.Now)
+	m.recall([]Lease{
+		{transport.Register{Replica: "a", Platform: "old"}, 3},
+		{transport.Register{Replica: "b", Platform: "new"}, 9},
+		{transport.Register{Replica: "c", Platform: "new"}, 8},
+	})
+	if got := m.alive(); !slices.Equal(got, []string{"b", "c"}) {
+		t.Errorf("living: %v, want b and c", got)
 	}
 }
 

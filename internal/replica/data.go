@@ -1,9 +1,12 @@
 package replica
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"net"
 	"sync"
 	"time"
 
@@ -27,9 +30,12 @@ const tellEvery = 2 * time.Second
 
 // bringing has the files that were fetched for one experiment.
 type bringing struct {
+	ctx     context.Context
+	cache   *datafiles.Cache // nil if files cannot be fetched
+	from    datafiles.FileSource
 	status  *Status
 	release []func()
-	again   bool // something was missing that may be there on the next try
+	failure error // ErrTemporary or errNotStarted if a file could not be fetched
 	stop    func()
 
 	mu    sync.Mutex
@@ -39,7 +45,7 @@ type bringing struct {
 // begin sets the function with which an offer fetches files. The coordinators are informed until the result's end, and the files are
 // kept until its close: large ones are read throughout the training.
 func (d *data) begin(ctx context.Context, offer *Offer, status *Status) *bringing {
-	b := &bringing{status: status, stop: func() {}}
+	b := &bringing{ctx: ctx, status: status, stop: func() {}}
 	if d == nil {
 		return b
 	}
@@ -48,16 +54,8 @@ func (d *data) begin(ctx context.Context, offer *Offer, status *Status) *bringin
 	cache.Told = func(name string, done, total uint64) {
 		b.says(fmt.Sprintf("fetches %s, %d of %d MB", name, done/1e6, total/1e6))
 	}
-	offer.Data = func(hash, name string) (string, error) {
-		path, release, err := cache.Get(ctx, d.from, hash, name)
-		if err != nil {
-			b.again = b.again || !lasting(err)
-			return "", err
-		}
-		b.says("reads the data")
-		b.release = append(b.release, release)
-		return path, nil
-	}
+	b.cache, b.from = &cache, d.from
+	offer.Data = func(hash, name string) (string, error) { return b.fetch(d.from, hash, name) }
 	if d.tell != nil {
 		ctx, cancel := context.WithCancel(ctx)
 		done := make(chan struct{})
@@ -82,9 +80,24 @@ func (b *bringing) says(what string) {
 	b.doing = what
 }
 
-// lasting reports whether trying again would not help: there is no space, or the coordinators do not have the file.
-func lasting(err error) bool {
-	return errors.Is(err, datafiles.ErrNoRoom) || has(err, api.NotFound, api.Invalid, api.Forbidden)
+// fetch returns the path of a file in the cache.
+func (b *bringing) fetch(from datafiles.FileSource, hash, name string) (string, error) {
+	path, release, err := b.cache.Get(b.ctx, from, hash, name)
+	if err != nil {
+		if b.failure = errNotStarted; isNetworkError(err) {
+			b.failure = ErrTemporary
+		}
+		return "", err
+	}
+	b.says("reads the data")
+	b.release = append(b.release, release)
+	return path, nil
+}
+
+// isNetworkError reports whether the coordinators could not be reached, or their answer broke off.
+func isNetworkError(err error) bool {
+	_, broken := errors.AsType[*net.OpError](err) // not net.Error, which errors of the disk implement too
+	return broken || errors.Is(err, io.ErrUnexpectedEOF) || has(err, api.Unavailable, api.NoLeader, api.Timeout)
 }
 
 func (b *bringing) end() { b.stop() }
@@ -127,9 +140,4 @@ func buildInTurn(ctx context.Context, conn *transport.Conn, place Meeting, offer
 }
 
 // why returns the reason why an experiment cannot be built.
-func (b *bringing) why() error {
-	if b.again {
-		return ErrTemporary
-	}
-	return ErrConfig
-}
+func (b *bringing) why() error { return cmp.Or(b.failure, ErrConfig) }

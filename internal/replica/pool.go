@@ -61,7 +61,7 @@ const (
 // after the first. Otherwise the error says why it ends: [ErrPreempted] if ctx ended or people asked it to leave, [ErrTemporary] if no coordinator
 // has answered for Patience, [ErrConfig] if they refuse the token or the request. If it works for only one experiment, it also ends with ErrConfig or
 // [errIncompatible] if it cannot work for it, and with [errEnded] if the experiment failed. If it works for any experiment, it skips those that it
-// cannot work for, and tries them again after a minute.
+// cannot work for, and tries them again after a minute. Any failure to start that is not the network's counts as such the second time.
 //
 // If it ends with an error of an experiment, it tells the coordinators, which show it as an event. It also tells them of a bad card, which
 // then gets no work for a while. If that card has failed at work, Pool ends, so that the process is started again; if it fails when it is
@@ -76,7 +76,7 @@ func Pool(ctx context.Context, o PoolOptions) error {
 		o.main = run // Pool names the replica in its error.
 	}
 	o.Patience = cmp.Or(o.Patience, poolPatience)
-	p := pool{PoolOptions: o, ask: api.Ask{ID: o.ID, Incarnation: incarnation(), Experiment: o.Experiment, Platform: o.Version}}
+	p := pool{PoolOptions: o, failed: map[string]bool{}, ask: api.Ask{ID: o.ID, Incarnation: incarnation(), Experiment: o.Experiment, Platform: o.Version}}
 	p.ask.Card = backend.CardName(o.Backend.Device)
 	if o.process != nil {
 		p.ask.Process, p.ask.Incarnation = o.process.name, o.process.incarnation
@@ -110,6 +110,7 @@ type pool struct {
 	PoolOptions
 	ask     api.Ask
 	refused map[string]time.Time // when each of ask.Refuses was refused
+	failed  map[string]bool      // the uids of experiments whose last start has failed
 	given   string               // name of the assigned experiment; "" while the replica asks for work
 }
 
@@ -132,7 +133,7 @@ func (p *pool) work(ctx context.Context) error {
 		}
 		p.Log.Info("works", "experiment", work.Experiment)
 		begin := runclock.Now()
-		err = p.train(ctx, work)
+		err = p.countFailedStart(work.UID, p.train(ctx, work))
 		if !errors.Is(err, errNoServer) {
 			cut = time.Time{}
 		} else if cut.IsZero() {
@@ -162,6 +163,8 @@ func (p *pool) work(ctx context.Context) error {
 			}
 			p.Log.Error("cannot work for an experiment, continues with others", "experiment", work.Experiment, "error", err)
 			p.refuse(work.UID, err)
+		case errors.Is(err, errNotStarted):
+			p.Log.Warn("will try once more", "experiment", work.Experiment, "error", err)
 		case errors.Is(err, errStuck), errors.Is(err, errTaken): // other work would end the same way
 			return err
 		case !cut.IsZero() && runclock.Since(cut) >= p.Patience:
@@ -179,6 +182,21 @@ func (p *pool) work(ctx context.Context) error {
 			return ErrPreempted
 		}
 	}
+}
+
+// countFailedStart returns the result of the work for an experiment, as an ErrConfig if its start has failed for the second time.
+func (p *pool) countFailedStart(uid string, err error) error {
+	switch failed := errors.Is(err, errNotStarted); {
+	case failed && p.failed[uid]:
+		err = fmt.Errorf("%w: %s", ErrConfig, strings.TrimPrefix(err.Error(), errNotStarted.Error()+": "))
+	case failed:
+		p.failed[uid] = true
+		return err
+	case errors.Is(err, ErrTemporary): // The network neither counts nor excuses.
+		return err
+	}
+	delete(p.failed, uid)
+	return err
 }
 
 // refuse records an experiment that the replica cannot work for. Coordinators show the reason to users.

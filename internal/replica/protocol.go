@@ -194,39 +194,12 @@ func failureOf(err error) *Failure {
 	return f
 }
 
-// Offer is the resolved experiment, which replicas that want to join get from the coordinator under OfferKey.
-type Offer struct {
-	Experiment []byte // YAML
-	Dir        string // folder where its relative paths start
-	// Settings is another number whenever a user changes the experiment. A replica sends it in the field Scan of the header when it
-	// registers and when it shares a fit, and the coordinator refuses all but the current one. It is never 0, except from a program that is
-	// too old to work with this one.
-	Settings uint64 `cbor:",omitempty"`
-	// Files has the contents of files that the experiment names, so that only the coordinator needs the files.
-	Files map[string][]byte `cbor:",omitempty"`
-	// Data fetches a data file from the coordinators by its SHA-256 in hex, and returns a path that is valid while the replica works on it.
-	// name is for messages. Nil if files cannot be fetched.
-	Data func(hash, name string) (path string, err error) `cbor:"-"`
-
-	// Facts has what was fitted to the data, see [Experiment.Facts]; nil if nothing has been. With FitOnce, one replica then fits for all,
-	// to a sample of large data. With neither, as for a run whose cuts have no facts, each fits to all rows.
-	Facts   []byte `cbor:",omitempty"`
-	FitOnce bool   `cbor:",omitempty"`
-	// Await waits for the facts of the replica that fits; its result is nil if this one has to after all. Await is nil for that replica.
-	Await func() []byte `cbor:"-"`
-	// Board asks the coordinator about the parts of a fit that replicas share instead of waiting for one. It is nil without FitOnce.
-	Board func(request []byte) (answer []byte, err error) `cbor:"-"`
-}
-
-// OfferKey names the experiment among the coordinator's blobs.
-var OfferKey = transport.Key{Kind: transport.KindBulk}
-
 // BulkKey returns the key of the blob that a command sends to a group or requests from it.
 func BulkKey(generation, seq uint64, group int) transport.Key {
 	return transport.Key{Kind: transport.KindBulk, Generation: generation, Scan: seq, Shard: uint32(group)}
 }
 
-// Encode writes a [Command], [Answer], [Offer] or [Judgement], as CBOR: floating-point numbers keep all their bits, infinite ones too.
+// Encode writes a [Command], [Answer] or [Judgement], as CBOR: floating-point numbers keep all their bits, infinite ones too.
 func Encode(v any) []byte {
 	data, err := cbor.Marshal(v)
 	if err != nil {
@@ -236,7 +209,7 @@ func Encode(v any) []byte {
 }
 
 // Decode reads what Encode wrote.
-func Decode[T Command | Answer | Offer | Judgement](data []byte) (v T, err error) {
+func Decode[T Command | Answer | sentOffer | Judgement](data []byte) (v T, err error) {
 	if err := cbor.Unmarshal(data, &v); err != nil {
 		return v, fmt.Errorf("%w: %T: %w", transport.ErrMalformed, v, err)
 	}

@@ -113,6 +113,7 @@ var (
 	errTaken        = errors.New("another replica has this id")                      // 42
 	errRefused      = error(refusal{})                                               // 42, an ErrConfig
 	errNoServer     = errors.New("no message server can be reached")                 // an ErrTemporary, with its URL
+	errNotStarted   = errors.New("the experiment cannot be started")                 // a pool tries once more; then it is an ErrConfig
 	errLeaseLost    = errors.New("the lease is lost")                                // it registers again
 	errChanged      = errors.New("the settings of the experiment have changed")      // it builds the experiment again
 	errDrained      = errors.New("the coordinator asks to leave")                    // the replica leaves as if ctx had ended
@@ -223,9 +224,13 @@ func runOffer(ctx context.Context, o Options) (err error) {
 	}
 	defer conn.Close()
 	o.Status.waits("the coordinator's experiment")
-	offer, err := offered(dial, conn, place)
+	sent, err := pullOffer(dial, conn, place)
 	if err != nil {
 		return failed(ErrTemporary, err)
+	}
+	offer, err := decodeOffer(sent)
+	if err != nil {
+		return failed(errNotStarted, err)
 	}
 	if offer.Settings == 0 {
 		return fmt.Errorf("%w: the coordinator is too old for this replica: upgrade the coordinators first", errIncompatible)
@@ -236,7 +241,13 @@ func runOffer(ctx context.Context, o Options) (err error) {
 	}
 	brought := o.data.begin(ctx, &offer, o.Status)
 	defer brought.close()
-	exp, err := buildInTurn(ctx, conn, place, offer, build)
+	var exp Experiment
+	if len(offer.Stored) > 0 {
+		offer.Files, err = brought.readStored(offer.Stored)
+	}
+	if err == nil {
+		exp, err = buildInTurn(ctx, conn, place, offer, build)
+	}
 	brought.end()
 	if err != nil {
 		return failed(brought.why(), err)
@@ -315,15 +326,12 @@ func dialled(ctx context.Context, o transport.Options) (*transport.Conn, error) 
 	}
 }
 
-// offered fetches the experiment as soon as there is a coordinator.
-func offered(ctx context.Context, conn *transport.Conn, place Meeting) (Offer, error) {
+// pullOffer fetches the encoded offer as soon as there is a coordinator.
+func pullOffer(ctx context.Context, conn *transport.Conn, place Meeting) ([]byte, error) {
 	for {
 		data, err := conn.Pull(ctx, transport.Pull{Subject: place.Subjects.Contributions(), Key: OfferKey, Max: transport.MaxBlob})
-		if err == nil {
-			return Decode[Offer](data)
-		}
-		if !pause(ctx, retryPause) {
-			return Offer{}, err
+		if err == nil || !pause(ctx, retryPause) {
+			return data, err
 		}
 	}
 }

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
-	"github.com/kelvin-ebm/kelvin/internal/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
@@ -20,7 +19,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
-	"github.com/kelvin-ebm/kelvin/internal/support/messages"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -35,6 +33,7 @@ type site struct {
 	name      string // of the coordinator
 	metrics   string // folder for the metrics of experiments
 	log       *slog.Logger
+	trials    *trials
 	workClock func() time.Time // of train.max_time in tests
 }
 
@@ -47,6 +46,7 @@ type driver struct {
 	outline outline
 	store   *coordinator.LedgerStore
 	done    chan struct{}
+	trial   sync.WaitGroup // for [driver.awaitVerdict]
 
 	page *dashboard.Live // with pictures of the model
 
@@ -105,6 +105,7 @@ func drive(lead context.Context, s site, exp ledger.Experiment, before failures)
 		d.run(lead)
 		d.stopWaiting(nil)
 		<-watched
+		d.trial.Wait()
 	}()
 	return d
 }
@@ -268,13 +269,9 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 	if d.outline, err = readOutline(d.exp.Spec, d.exp.Dir); err != nil {
 		return nil, fmt.Errorf("%w: %w", errSpec, err)
 	}
-	files := map[string][]byte{}
-	for _, digest := range ledger.Files(d.exp.Spec) {
-		if files["blob:"+digest.String()], err = d.node.Blob(lead, digest); errors.Is(err, blobs.ErrNotFound) {
-			return nil, err
-		} else if err != nil {
-			return nil, &messages.UnreachableError{Err: err}
-		}
+	files, err := d.listFiles(lead)
+	if err != nil {
+		return nil, err
 	}
 	secret, err := d.secret(lead)
 	if err != nil {
@@ -287,11 +284,12 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 	}
 	cfg := coordinator.Config{
 		Server: d.server, URL: d.url, Dial: d.dial, Token: secret, Store: d.store, Lead: d.asked, Name: d.name,
-		Experiment: replica.Offer{Experiment: d.exp.Spec, Dir: d.exp.Dir, Files: files}, Layout: d.outline.Layout, Averaging: d.outline.Averaging,
+		Experiment: replica.Offer{Experiment: d.exp.Spec, Dir: d.exp.Dir, Stored: files}, Layout: d.outline.Layout, Averaging: d.outline.Averaging,
 		Replicas: minReplicas, Steps: d.outline.Steps, Every: d.outline.Looks, CutEvery: d.exp.CutEvery, Grace: grace, Servers: d.servers,
 		Waits:    func(waiting bool) { d.alone(lead, waiting) },
 		Cooldown: d.outline.Config.Optimizer.Cooldown,
 		Refuses:  d.refuses,
+		Opens:    d.watchPlatform(lead),
 		Warns:    func(text string) { d.remark("trouble", text) },
 		Notice:   func(text string) { d.log.Info(text) }, Log: d.log,
 	}
@@ -311,11 +309,12 @@ func (d *driver) open(lead context.Context) (fleet *coordinator.Fleet, err error
 	if none {
 		d.waits(lead, true, "for the first step: the replicas prepare it")
 	}
+	if err := d.announceStart(lead); err != nil {
+		return fleet, err
+	}
 	if err := fleet.Resume(); err != nil {
 		return fleet, err
 	}
-	d.remark("leader", fmt.Sprintf("coordinator %s, in term %d", d.name, d.node.Stats().Term))
-	d.compareBits(lead, uint64(fleet.Step()))
 	d.openHistory(lead, fleet.Step())
 	d.note(fleet, nil, 0)
 	if err := d.store.Flush(uint64(fleet.Generations())); err != nil { // so that the lost steps are counted in any case

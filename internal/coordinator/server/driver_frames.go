@@ -1,19 +1,15 @@
 package server
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
-	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
-	"github.com/kelvin-ebm/kelvin/internal/replica"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -83,29 +79,6 @@ type view struct {
 	models   []int // training steps of the models on the rungs; nil if the rungs are temperatures
 	sizes    []float64
 	accept   []float64 // explorer acceptance of the last step
-}
-
-// compareBits adds an event if the replicas compute differently from those that made the checkpoint of a step from which the training
-// continues, for example after an upgrade.
-func (d *driver) compareBits(lead context.Context, step uint64) {
-	now, _ := d.experiment(lead)
-	for _, cut := range d.exp.Cuts {
-		at := slices.IndexFunc(cut.Parts, func(p ledger.Part) bool { return p.Name == coordinator.PlatformPart })
-		if cut.Step != step || at < 0 {
-			continue
-		}
-		was, err := d.node.Blob(lead, cut.Parts[at].Digest)
-		if err != nil {
-			d.log.Warn("it is not known on which platform the checkpoint was made", "step", step, "error", err)
-			return
-		}
-		if text := backend.OtherBits(replica.Fingerprint(string(was)), replica.Fingerprint(coordinator.PlatformOf(now.Replicas))); text != "" {
-			text = fmt.Sprintf("step %d: %s", step, text)
-			d.log.Warn(text)
-			d.remark("platform", text)
-		}
-		return
-	}
 }
 
 // note updates the view from the last report of the replicas. report and took are of the last step; report is nil if there was none.

@@ -126,13 +126,16 @@ func (s *drivenSite) replica(ctx context.Context, id string) { s.work(ctx, id, o
 
 // work is replica for experiments that are built in another way.
 func (s *drivenSite) work(ctx context.Context, id string, build func([]byte, string) (replica.Experiment, error)) {
-	_, key, _ := func() (a ledger.ID, key [32]byte, ok bool) {
-		_, _, _ = s.node.View(s.lead, consensus.Stale, func(st *ledger.State) { a, key, ok = st.Cluster() })
-		return a, key, ok
-	}()
-	s.wait.Go(func() {
-		_ = replica.Main(ctx, replica.Options{Server: s.server, Token: ledger.ExperimentSecret(key, s.id), ID: id, Build: build, Opened: s.b, Grace: time.Millisecond})
-	})
+	o := s.replicaOptions(id)
+	o.Build = build
+	s.wait.Go(func() { _ = replica.Main(ctx, o) })
+}
+
+// replicaOptions returns the options of a replica for the experiment.
+func (s *drivenSite) replicaOptions(id string) replica.Options {
+	var key [32]byte
+	_, _, _ = s.node.View(s.lead, consensus.Stale, func(st *ledger.State) { _, key, _ = st.Cluster() })
+	return replica.Options{Server: s.server, Token: ledger.ExperimentSecret(key, s.id), ID: id, Build: offers.Replicated, Opened: s.b, Grace: time.Millisecond}
 }
 
 // An experiment can be paused after its last replica was lost, and continues from there.
@@ -221,6 +224,28 @@ func TestOtherBitsAreAnEvent(t *testing.T) {
 	}
 	s.apply(t, ledger.ExpSet{Desired: ledger.Cancel})
 	<-s.start(s.lead, s.exp()).Done()
+}
+
+// A replica of another version takes over when the last lease has ended, without a pause or a new driver.
+func TestAnotherPlatformTakesOver(t *testing.T) {
+	t.Parallel()
+	s := newDriven(t, strings.Replace(driven, "steps: 4000", "steps: 4000000", 1))
+	one := s.start(s.lead, s.exp())
+	for _, version := range []string{"v1", "v2"} {
+		ctx, kill := context.WithCancel(t.Context())
+		o := s.replicaOptions(version)
+		o.Version = version
+		s.wait.Go(func() { _ = replica.Main(ctx, o) })
+		s.until(t, "a cut of "+version, func(e ledger.Experiment) bool {
+			return len(e.Cuts) > 0 && slices.Contains(e.Holders, version) && e.Cuts[len(e.Cuts)-1].Generation == e.Generation
+		})
+		kill()
+	}
+	if said := s.eventsOf("platform"); len(said) != 1 || !strings.Contains(said[0], "were of version v1, these are of v2") {
+		t.Errorf("events %q, want one with both versions", said)
+	}
+	s.apply(t, ledger.ExpSet{Desired: ledger.Cancel})
+	<-one.Done()
 }
 
 // eventsOf are the texts of the experiment's events of a kind.

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"io"
@@ -11,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -51,8 +53,8 @@ func (c *call) getBlob() (any, error) {
 	return handled{}, nil
 }
 
-// mayRead checks that the token allows reading a blob: a token for some experiments only reads their blobs, and a replica only reads data
-// files of its experiments.
+// mayRead checks that the token allows reading a blob: a token for some experiments only reads their blobs, and a replica only reads the
+// data and the files that its experiments name, such as their networks.
 func (c *call) mayRead(digest ledger.Digest) error {
 	replica := c.token.Scope == ledger.Join
 	if c.token.Experiments == "" && !replica {
@@ -63,13 +65,16 @@ func (c *call) mayRead(digest ledger.Digest) error {
 		for _, f := range st.Data() {
 			found = found || slices.Contains(f.Parts, digest) && len(c.mine(st.NeededBy(f.Hash))) > 0
 		}
-		if found || replica {
-			return
-		}
-		for _, e := range st.Experiments() {
-			if _, named := e.References()[digest]; named && c.may(e.Name) {
-				found = true
-			}
+		switch {
+		case found:
+		case replica:
+			name := []byte(samplejob.BlobPrefix + digest.String())
+			found = slices.ContainsFunc(st.Working(), func(e ledger.Experiment) bool { return bytes.Contains(e.Spec, name) && c.may(e.Name) })
+		default:
+			found = slices.ContainsFunc(st.Experiments(), func(e ledger.Experiment) bool {
+				_, named := e.References()[digest]
+				return named && c.may(e.Name)
+			})
 		}
 	})
 	if err == nil && !found {

@@ -34,6 +34,7 @@ type drivers struct {
 }
 
 func newDrivers(s site) *drivers {
+	s.trials = newTrials()
 	return &drivers{site: s, all: map[ledger.ID]*driver{}, outlines: map[ledger.ID]outline{}}
 }
 

@@ -70,7 +70,7 @@ type Trained struct {
 type Files map[string][]byte
 
 // BlobPrefix begins a name in [Files]. The SHA-256 of the content follows.
-const BlobPrefix = "blob:"
+const BlobPrefix = replica.BlobPrefix
 
 // Add adds a file, and returns its name.
 func (f Files) Add(content []byte) string {
