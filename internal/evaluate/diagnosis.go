@@ -128,7 +128,7 @@ func (ev *Evaluation) listWarnings(c advice.Caller) (all []Warning) {
 		if ev.NLLDoubt != "" {
 			f.Problem += ", with log Z in doubt"
 		}
-		add(f.With(": use that, or ", advice.Say("more steps, a larger network or more rows")))
+		add(f.With(": use that, or ", advice.Say("a larger network or more rows")))
 	}
 	return all
 }

@@ -372,7 +372,7 @@ func TestSchema(t *testing.T) {
 	for name, yaml := range map[string]string{
 		"no data":             "train: {steps: 1}\n",
 		"no dataset":          "data: {noise: 1}\ntrain: {steps: 1}\n",
-		"no length":           "data: {dataset: circle}\ntrain: {batch: 3}\n",
+		"a length of 0":       "data: {dataset: circle}\ntrain: {steps: 0}\n",
 		"two lengths":         "data: {dataset: circle}\ntrain: {steps: 1, epochs: 2}\n",
 		"an unknown section":  minimal + "smapler: {steps: 3}\n",
 		"an unknown key":      minimal + "sampler: {stesp: 3}\n",

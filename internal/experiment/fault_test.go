@@ -104,7 +104,7 @@ func TestFaults(t *testing.T) {
 		{"no dataset", "train: {steps: 100}\n", nil, []string{
 			`f.yaml: data.dataset: missing, want one of two_moons, gaussian_mixture, eight_gaussians, swiss_roll, circle, checkerboard, pinwheel, grid, mixture, npz, safetensors, pt, npy, idx, images, cifar10, fasta, csv, xlsx, parquet, jsonl`}},
 		{"a file dataset without a path", "data: {dataset: npz}\ntrain: {steps: 100}\n", nil, []string{"f.yaml:1:1: data.path: missing, want a file name"}},
-		{"neither steps nor epochs", "data: {dataset: two_moons}\ntrain: {batch: 3}\n", nil, []string{"f.yaml:2:1: train.steps: missing or 0, want steps or epochs, such as steps: 5000"}},
+		{"a length of 0", "data: {dataset: two_moons}\ntrain: {steps: 0}\n", nil, []string{"f.yaml:2:9: train.steps: 0, want at least 1, or leave the key out"}},
 		{"steps and epochs", "data: {dataset: two_moons}\ntrain: {steps: 100, epochs: 3}\n", nil, []string{"f.yaml:2:21: train.epochs: 3 and steps: 100, set only one of the two"}},
 		{"a name that is no folder", minimal + "name: ../x\n", nil, []string{`f.yaml:3:1: name: "../x", want at most 100 letters, digits, dots, dashes and underscores: it names the run's folder`}},
 		{"rungs without tempering", minimal + "loss: {kind: persistent_cd}\ntempering: {rungs: 6}\n", nil, []string{

@@ -84,7 +84,8 @@ func TestTheRateSuitsTheModelsFile(t *testing.T) {
 		{"{kind: jax, path: jax/MLP.mlir, params: jax/MLP.safetensors}", nil, bySize},
 		{"{kind: onnx, path: python/MLP.onnx}", []string{"optimizer.lr=0.125"}, 0.125},
 		{"{kind: onnx, path: python/CNN.onnx}", nil, bySize},
-		{"{kind: onnx, path: python/MLP.onnx}", []string{"loss.kind=denoising_score_matching", "loss.sigma=0.1"}, 2e-3},
+		{"{kind: onnx, path: python/MLP.onnx}", []string{"loss.kind=denoising_score_matching", "loss.sigma=0.1"}, bySize},
+		{"{kind: onnx, path: python/MLP.onnx}", []string{"loss.kind=denoising_score_matching", "model.base=none"}, 2e-3},
 	} {
 		file := filepath.Join(t.TempDir(), "x.yaml")
 		text := strings.NewReplacer("path: ", "path: "+recorded+"/", "params: ", "params: "+recorded+"/").Replace(tc.model)

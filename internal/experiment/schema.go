@@ -55,11 +55,6 @@ func Schema() ([]byte, error) {
 	data.AnyOf = []*jsonschema.Schema{{Required: []string{"dataset"}}, {Required: []string{"path"}}}
 	train, _ := root.Properties.Get("train")
 	train.Not = &jsonschema.Schema{Required: []string{"steps", "epochs"}}
-	// Only the path noise needs neither. Files may have images, for which it is the default.
-	length := &jsonschema.Schema{AnyOf: []*jsonschema.Schema{{Required: []string{"steps"}}, {Required: []string{"epochs"}}}}
-	noise := &jsonschema.Schema{Enum: []any{"noise", denoisingCD, "noise_mlp", "unet"}}
-	root.AnyOf = []*jsonschema.Schema{having("train", length), having("data", having("path", jsonschema.TrueSchema)),
-		having("tempering", having("path", noise)), having("loss", having("kind", noise)), having("model", having("kind", noise))}
 	orWord(root, "backend", backend.Kinds())
 	loss, _ := root.Properties.Get("loss")
 	orWord(loss, "interpolant", interpolants.KindNames())
@@ -275,11 +270,4 @@ func numberOrSchedule() *jsonschema.Schema {
 		choices = append(choices, s)
 	}
 	return &jsonschema.Schema{Description: "a number, or a schedule over training steps", AnyOf: choices}
-}
-
-// having returns the schema of an object that must have a key with such a value.
-func having(key string, value *jsonschema.Schema) *jsonschema.Schema {
-	s := &jsonschema.Schema{Required: []string{key}, Properties: jsonschema.NewProperties()}
-	s.Properties.Set(key, value)
-	return s
 }

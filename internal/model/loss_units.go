@@ -15,11 +15,11 @@ import (
 // This file takes the units of the rows out of the losses that compare gradients; docs/decisions/051-plain-recipe.md has the reasons.
 
 // whitenLoss shows the rows and the energy to the loss of the section in whitened coordinates, if the experiment asks for that. Noise of a
-// stated width stays in the units of the rows, and its loss only gets a factor.
+// stated width stays in the units of the rows, and its loss only gets a factor. Its errors include those of [plainRecipe.checkLoss].
 func (wh whitener) whitenLoss() error {
 	m, cfg := wh.model, wh.model.Config
-	if !cfg.WhitensLoss() || m.Kind() != Plain {
-		return nil
+	if err := newPlainRecipe(m).checkLoss(); err != nil || !cfg.WhitensLoss() || m.Kind() != Plain {
+		return err
 	}
 	columns, err := m.gaussian(1)
 	if err != nil {

@@ -17,14 +17,20 @@ import (
 // DefaultRungs is the default number of rungs if the experiment has no ladder.
 const DefaultRungs = 8
 
-// SampledRungs returns the rungs on which a model is sampled. A plain energy gets a ladder even if its training has none.
+// SampledRungs returns the rungs on which a model is sampled. A plain energy gets a ladder even if its training has none, so that its
+// samples and its log Z have one verdict. Outside of the recipe it does so only where no grid measures log Z.
 func SampledRungs(m *Model) int {
 	c := m.Config
-	if c.Tempering.Rungs > 1 || !c.CheckRecipe().IsPlain || !c.Sampler.Adjusted() {
-		return c.Tempering.Rungs
+	_, lacksValue := m.Network.(models.GradientOnly)
+	hasDensity := m.Kind() == Plain && c.Sampler.Adjusted() && !m.NoLaw && !lacksValue && m.WhyNoDensity() == ""
+	if hasDensity && (c.CheckRecipe().IsPlain || m.Data.Dim > MaxQuadratureDim) {
+		return MeasuredRungs(m)
 	}
-	return MeasuredRungs(m)
+	return c.Tempering.Rungs
 }
+
+// MaxQuadratureDim is the largest dimension in which log Z is computed on a grid.
+const MaxQuadratureDim = 2
 
 // MeasuredRungs returns the rungs on which log Z is measured.
 func MeasuredRungs(m *Model) int {

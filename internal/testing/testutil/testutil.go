@@ -18,7 +18,6 @@ var answers = []struct {
 	set   string
 }{
 	{regexp.MustCompile(`^data\.path: missing`), "data.path=rows.dat"},
-	{regexp.MustCompile(`^train\.steps: missing`), "train.steps=100"},
 	{regexp.MustCompile(`^data\.means: missing`), "data.means=[[-6, 0], [6, 0]]"},
 	{regexp.MustCompile(`^model\.path: missing`), "model.path=net.onnx"},
 	{regexp.MustCompile(`^model\.params: missing`), "model.params=first.safetensors"},
