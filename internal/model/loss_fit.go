@@ -32,8 +32,9 @@ func (m plainRecipe) checkLoss() error {
 	return nil
 }
 
-// minNoise is the smallest σ of denoising score matching, in widths of the modes. The noise of its gradient grows like 1/σ.
-const minNoise = 0.01
+// The noise in the gradient of denoising score matching grows like 1/σ. Below smallNoise widths of the modes each row is used twice, which
+// cancels most of it, and below minNoise the training is refused.
+const smallNoise, minNoise = 0.1, 0.01
 
 // checkNoise returns an error if a stated σ is far too small for the rows. Only their mixture tells how narrow their modes are.
 func (m plainRecipe) checkNoise() error {

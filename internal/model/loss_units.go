@@ -39,6 +39,7 @@ func (wh whitener) whitenLoss() error {
 	case losses.DenoisingScoreMatching:
 		if cfg.StatesNoise() {
 			loss.Frame = nil
+			loss.Antithetic = findLargestNoise(cfg.Loss) < smallNoise*measureModeWidth(q)
 			width = float64(float32(stat.GeometricMean(columns.Std, nil)))
 		}
 		if l.Weighted {

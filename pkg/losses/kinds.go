@@ -100,6 +100,10 @@ func builtIn() []Kind {
 	compat := func(doc string) KindParam {
 		return KindParam{Key: "compat", Doc: "torchebm: " + doc, Default: "none"}
 	}
+	sigma := func(doc string) KindParam {
+		return KindParam{Key: "sigma", Doc: doc + "; a number or a schedule over training steps", Value: schedules.Constant(0.1),
+			Default: "0.1; in the recipe of plain energies, 0.1 in whitened coordinates"}
+	}
 	path := func(coupling string) []KindParam {
 		return []KindParam{
 			{Key: "interpolant", Doc: "path from noise to data, one of " + strings.Join(interpolants.KindNames(), ", ") + "; a word, or {kind: …} with options", Default: "linear", Value: interpolants.Config{Kind: "linear"}},
@@ -149,7 +153,7 @@ func builtIn() []Kind {
 			}), Traits{New: Config.makeSliced, Teaches: Score}},
 		{"denoising_score_matching", "The score of the data with noise, learnt from the noise, with one network pass and its gradient. With sigma_min, sigma_max and levels one energy learns the mixture of all noise levels.",
 			"mean ½‖∇E(x + σz) − z/σ‖², times σ² with weighting: sigma2", torchEBM + "DenoisingScoreMatching; Vincent 2011; many levels after Li, Chen and Sommer 2019, sigma2 as in Song and Ermon 2019", slices.Concat(ofEither, []KindParam{labels,
-				option("sigma", "standard deviation of the noise, positive; a number or a schedule over training steps", schedules.Constant(0.1)),
+				sigma("standard deviation of the noise, positive"),
 				{Key: "sigma_min", Doc: "smallest of many noise levels; replaces sigma", Default: "one level"},
 				{Key: "sigma_max", Doc: "largest of many noise levels", Default: "one level"},
 				option("levels", "number of noise levels from sigma_max down to sigma_min, in geometric progression; each row draws one", 10),
@@ -174,9 +178,9 @@ func builtIn() []Kind {
 			"mean over coordinates of (f(xₜ, t) − uₜ)²", torchEBM + "FlowMatchingLoss; Lipman et al. 2023", slices.Concat(ofVelocity, []KindParam{labels}, path("independent"), []KindParam{
 				option("negate_velocity", "learn −uₜ, which points from data to noise as an energy's gradient does", false),
 			}), Traits{New: Config.makeFlowMatching, Teaches: Velocity}},
-		{"energy_matching", "An energy whose gradient carries noise to data, and whose Boltzmann distribution is that of the data near them. Train with lambda_cd: 0 first.",
+		{"energy_matching", "An energy whose gradient carries noise to data, and whose Boltzmann distribution is that of the data near them. The paper trains with lambda_cd: 0 first.",
 			"mean w(t)(∇E(xₜ) + uₜ)² + max(lambda_cd·(mean E(x) − trimmed mean E(x⁻)), −cd_clamp)", torchEBM + "EnergyMatchingLoss; Balcerak et al. 2025", slices.Concat(ofEnergy, path("exact_ot"), []KindParam{
-				option("sigma", "standard deviation of noise added to xₜ, 0 or more; a number or a schedule over training steps", schedules.Constant(0.1)),
+				sigma("standard deviation of noise added to xₜ, 0 or more"),
 				option("flow_weight_cutoff", "time from which w falls from 1 to 0 at t = 1; 1 or more keeps it at 1", 0.8),
 				option("lambda_cd", "weight of the contrastive part, 0 or more; a number or a schedule over training steps", schedules.Constant(2)),
 				option("epsilon_max", "temperature of the Boltzmann distribution, 0 or more", 0.15),

@@ -16,8 +16,8 @@ import (
 
 // This file finds energies whose second derivatives say nothing about their shape.
 
-// A view is probed on probedLines short lines, each with pointsOfLine points that are lineStep apart.
-const probedLines, pointsOfLine, lineStep = 8, 16, 0.02
+// A view is probed on probedLines short lines, each with lineLength points that are lineStep apart.
+const probedLines, lineLength, lineStep = 8, 16, 0.02
 
 // LacksCurvature reports whether the slope of a network changes by jumps, as with ReLU, or not at all. It looks at standard normal states,
 // and at those with the spread of the rows unless that is nil. An error says that Go cannot evaluate the network.
@@ -28,9 +28,9 @@ func LacksCurvature(network models.Energy, rows *Spread) (lacks bool, _ error) {
 			return false, err
 		}
 		finite, curved := 0, 0
-		for at := 0; at < len(slopes); at += pointsOfLine {
+		for at := 0; at < len(slopes); at += lineLength {
 			change, unexplained := 0.0, 0.0
-			for i := at + 1; i < at+pointsOfLine; i++ {
+			for i := at + 1; i < at+lineLength; i++ {
 				step := slopes[i] - slopes[i-1]
 				change += math.Abs(step)
 				unexplained += math.Abs(step - lineStep*(curvatures[i]+curvatures[i-1])/2)
@@ -50,19 +50,19 @@ func LacksCurvature(network models.Energy, rows *Spread) (lacks bool, _ error) {
 	return lacks, nil
 }
 
-// measureLines returns the first and the second derivative of the energy along random lines, [probedLines·pointsOfLine].
+// measureLines returns the first and the second derivative of the energy along random lines, [probedLines·lineLength].
 func (v view) measureLines() (slopes, curvatures []float64, err error) {
-	const n = probedLines * pointsOfLine
+	const n = probedLines * lineLength
 	random := rng.New(0, rng.InitParams, 0, 2)
 	theta := v.drawWeights(random)
 	var points, directions []float64
 	for range probedLines {
 		start, direction := random.Normals(v.Dim()), random.Normals(v.Dim())
 		floats.Scale(1/floats.Norm(direction, 2), direction)
-		for i := range pointsOfLine {
+		for i := range lineLength {
 			points = append(points, floats.AddScaledTo(make([]float64, v.Dim()), start, lineStep*float64(i), direction)...)
 		}
-		directions = append(directions, slices.Repeat(direction, pointsOfLine)...)
+		directions = append(directions, slices.Repeat(direction, lineLength)...)
 	}
 	differentiate := func(in programs.Nodes) []*graph.Node {
 		along := func(y *graph.Node) *graph.Node {

@@ -126,6 +126,8 @@ type Loss struct {
 	Frame *Frame
 	// StatedNoise is the name of a draw that is noise in the units of the rows instead; "" for none.
 	StatedNoise string
+	// Antithetic averages the loss over its first draw and the negative of that. For denoising this cancels the noise that grows like 1/σ.
+	Antithetic bool
 	// Factor multiplies the loss.
 	Factor float64
 }
@@ -155,6 +157,10 @@ func (l *Loss) Build(m losses.Model, in losses.Batch) losses.Result {
 		}
 	}
 	result := l.Loss.Build(m, in)
+	if l.Antithetic {
+		in.Draws = slices.Concat([]*Node{Neg(in.Draws[0])}, in.Draws[1:])
+		result.Loss = DivScalar(Add(result.Loss, l.Loss.Build(m, in).Loss), 2)
+	}
 	result.Loss = MulScalar(result.Loss, l.Factor)
 	return result
 }
