@@ -432,6 +432,8 @@ func TestReplicaJobs(t *testing.T) {
 		}
 		if j.BackoffLimitPerIndex == nil || j.MaxFailedIndexes == nil || *j.MaxFailedIndexes > *j.Completions || j.Template.Spec.RestartPolicy != core.RestartPolicyNever {
 			bad("want indexes that fail one by one, in new pods")
+		} else if o.meta().GetLabels()["kueue.x-k8s.io/queue-name"] != "" && *j.MaxFailedIndexes > 0 {
+			bad("it runs on with a failed index, for which Kueue would evict it")
 		}
 		for _, tc := range []struct {
 			code    int32

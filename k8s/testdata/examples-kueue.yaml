@@ -26,7 +26,7 @@ spec:
         backoffLimitPerIndex: 20
         completionMode: Indexed
         completions: 5
-        maxFailedIndexes: 2
+        maxFailedIndexes: 0
         parallelism: 5
         podFailurePolicy:
           rules:

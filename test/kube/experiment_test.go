@@ -172,6 +172,9 @@ func gpusAndQueues(t *testing.T, c *cluster) {
 		if got := job.Labels["kueue.x-k8s.io/queue-name"]; got != queue { // for which Kueue would suspend it
 			t.Errorf("the Job is in the queue %q, want %q", got, queue)
 		}
+		if n := *job.Spec.MaxFailedIndexes; queue != "" && n != 0 {
+			t.Errorf("the Job in a queue may give up %d indexes, want none", n)
+		}
 		c.says(t, "digits", "Insufficient nvidia.com/gpu")
 		c.coordinator(t, "cancel", "digits", "--wait")
 		c.coordinator(t, "delete", "digits")

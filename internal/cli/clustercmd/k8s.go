@@ -288,7 +288,8 @@ checkpoint, so no step is repeated, and the results do not change. If the comman
 			if standbys < 0 {
 				standbys = max(0, had*kube.GPUsPerPod(job)-int(replicaLimit(exp)))
 			}
-			return scale(cmd, c, k, exp, scaling{had: had, replicas: replicas, standbys: standbys, ofPod: kube.GPUsPerPod(job)})
+			resize := func(ctx context.Context, pods int) error { return k.Scale(ctx, job, pods) }
+			return scale(cmd, c, resize, exp, scaling{had: had, replicas: replicas, standbys: standbys, ofPod: kube.GPUsPerPod(job)})
 		})
 	}
 	return cmd
@@ -298,14 +299,14 @@ type scaling struct{ had, replicas, standbys, ofPod int }
 
 // scale changes the limit of the experiment first when it grows, and the number of pods first when it shrinks. Then only the pods with the
 // highest indexes have to leave.
-func scale(cmd *cobra.Command, c *api.Client, k *kube.Client, exp api.Experiment, s scaling) error {
+func scale(cmd *cobra.Command, c *api.Client, resize func(ctx context.Context, pods int) error, exp api.Experiment, s scaling) error {
 	pods := int(kube.Replicas{Replicas: s.replicas, Standbys: s.standbys, GPUsPerPod: s.ofPod}.Pods())
 	want := uint32(s.replicas)
 	experiment := func(ctx context.Context) error {
 		_, err := c.Patch(ctx, exp.Name, api.Patch{Replicas: &want}, 0)
 		return err
 	}
-	steps := []func(context.Context) error{experiment, func(ctx context.Context) error { return k.Scale(ctx, exp.Name, pods) }}
+	steps := []func(context.Context) error{experiment, func(ctx context.Context) error { return resize(ctx, pods) }}
 	if pods < s.had {
 		steps[0], steps[1] = steps[1], steps[0]
 	}

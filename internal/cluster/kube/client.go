@@ -147,17 +147,17 @@ func (c *Client) Job(ctx context.Context, experiment string) (*batch.Job, error)
 	return &job, nil
 }
 
-// Scale changes the number of pods of an experiment's Job while it runs. Surplus pods are asked to end.
-func (c *Client) Scale(ctx context.Context, experiment string, pods int) error {
+// Scale changes the number of pods of a Job of [Client.Job] while it runs. Surplus pods are asked to end.
+func (c *Client) Scale(ctx context.Context, job *batch.Job, pods int) error {
 	if pods < 1 || pods > maxPods {
-		return fmt.Errorf("kube: scale %s: %d pods, want 1 to %d", experiment, pods, maxPods)
+		return fmt.Errorf("kube: scale %s: %d pods, want 1 to %d", job.Name, pods, maxPods)
 	}
-	return c.resizeJob(ctx, c.job(experiment), pods, nil)
+	return c.resizeJob(ctx, c.job(job.Name), job.Labels, pods, nil)
 }
 
-// resizeJob sets the number of indexes of the Job at a path, together with some metadata, which may be nil.
-func (c *Client) resizeJob(ctx context.Context, path string, pods int, metadata map[string]any) error {
-	change := map[string]any{"spec": map[string]any{"completions": pods, "parallelism": pods, "maxFailedIndexes": pods / 2}}
+// resizeJob sets the number of indexes of the Job with a path and labels, together with some metadata, which may be nil.
+func (c *Client) resizeJob(ctx context.Context, path string, labels map[string]string, pods int, metadata map[string]any) error {
+	change := map[string]any{"spec": map[string]any{"completions": pods, "parallelism": pods, "maxFailedIndexes": maxFailedIndexes(int32(pods), labels)}}
 	if metadata != nil {
 		change["metadata"] = metadata
 	}

@@ -84,8 +84,10 @@ func TestRequests(t *testing.T) {
 		t.Fatal(err)
 	}
 	ctx := t.Context()
+	unqueued := someJob(t)
+	unqueued.Labels = kube.Labels("digits")
 	if err := errors.Join(k.Apply(ctx, job, kube.Try), k.Apply(ctx, job, kube.Really),
-		k.Apply(ctx, kube.NewSecret("kelvin-join", "", map[string][]byte{"token": []byte("x")}), kube.Really), k.Scale(ctx, "digits", 3)); err != nil {
+		k.Apply(ctx, kube.NewSecret("kelvin-join", "", map[string][]byte{"token": []byte("x")}), kube.Really), k.Scale(ctx, unqueued, 3)); err != nil {
 		t.Fatal(err)
 	}
 	apply, ours := " application/apply-patch+yaml Bearer t0ken", "fieldManager=kelvin&fieldValidation=Strict&force=true"
@@ -105,8 +107,14 @@ func TestRequests(t *testing.T) {
 	if diff := cmp.Diff(scaled, c.bodies[3]); diff != "" {
 		t.Errorf("scale (-want +got):\n%s", diff)
 	}
-	if err := k.Scale(ctx, "digits", 0); err == nil || len(c.asked) != 4 {
+	if err := k.Scale(ctx, unqueued, 0); err == nil || len(c.asked) != 4 {
 		t.Errorf("scaled to nothing: %v", err)
+	}
+	if err := k.Scale(ctx, someJob(t), 6); err != nil {
+		t.Fatal(err)
+	}
+	if n := c.bodies[4]["spec"].(map[string]any)["maxFailedIndexes"]; n != 0.0 {
+		t.Errorf("the scaled Job in a queue may give up %v indexes, want none", n)
 	}
 }
 

@@ -34,7 +34,8 @@ const (
 // Kueue sets spec.suspend of the Jobs in its queues, and would undo a change. For these, the Workload is deactivated instead, which also
 // releases its quota in Kueue.
 //
-// A Job gets another index for each pod whose cards are all in quarantine.
+// A Job gets another index for each pod whose cards are all in quarantine. A Job that has come into a queue otherwise than by [NewJob],
+// as into the default one of its namespace, is made to fail with its first index.
 //
 // The coordinators' token needs the scope read. All state is in annotations, so calls may stop and begin again at any time. An error of
 // one Job does not keep the others from being handled. Changes are logged.
@@ -60,7 +61,13 @@ func (c *Client) Reconcile(ctx context.Context, coordinators *api.Client, log *s
 	var errs []error
 	for _, job := range jobs {
 		// After a conflict, the next call sees the new version.
-		if err := c.carryOut(ctx, job, decisions[job.Labels[instanceLabel]], log); err != nil && !hasCode(err, api.Conflict) {
+		var err error
+		if job.outlivesIndexesInQueue() { // That changes its version, so the decision waits for the next call.
+			err = c.forbidFailedIndexes(ctx, job, log)
+		} else {
+			err = c.carryOut(ctx, job, decisions[job.Labels[instanceLabel]], log)
+		}
+		if err != nil && !hasCode(err, api.Conflict) {
 			errs = append(errs, fmt.Errorf("job %s: %w", job.Name, err))
 		}
 	}
@@ -75,6 +82,8 @@ type suspendable struct {
 		Suspend     bool  `json:"suspend"`     // of a Job or a JobSet
 		Completions int   `json:"completions"` // of a Job
 		Active      *bool `json:"active"`      // of a Workload; nil: true
+
+		MaxFailedIndexes int `json:"maxFailedIndexes"` // of a Job
 	} `json:"spec"`
 	Status struct {
 		Conditions []struct {
@@ -97,6 +106,20 @@ func (s *suspendable) ended() bool {
 		}
 	}
 	return s.DeletionTimestamp != nil
+}
+
+// outlivesIndexesInQueue reports whether the object is a Job in a queue that would run on with a failed index, see [maxFailedIndexes].
+func (s *suspendable) outlivesIndexesInQueue() bool {
+	return s.Labels[queueLabel] != "" && s.Spec.MaxFailedIndexes > 0
+}
+
+// forbidFailedIndexes makes a Job fail as soon as it has a failed index.
+func (c *Client) forbidFailedIndexes(ctx context.Context, job suspendable, log *slog.Logger) error {
+	if err := c.mark(ctx, job, job.reason(), map[string]any{"maxFailedIndexes": 0}); err != nil {
+		return err
+	}
+	log.Info("it is in a queue, and now fails with its first index", "job", job.Name)
+	return nil
 }
 
 // list returns the objects of a resource that match a label selector and have not ended.

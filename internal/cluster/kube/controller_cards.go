@@ -37,7 +37,7 @@ func (c *Client) replaceBadCards(ctx context.Context, coordinators *api.Client, 
 		}
 		pods := job.Spec.Completions + blocked - added
 		metadata := map[string]any{"resourceVersion": job.ResourceVersion, "annotations": map[string]any{addedAnnotation: strconv.Itoa(blocked)}}
-		if err := c.resizeJob(ctx, job.path, pods, metadata); err == nil {
+		if err := c.resizeJob(ctx, job.path, job.Labels, pods, metadata); err == nil {
 			log.Info("added indexes for pods with bad cards", "job", job.Name, "pods", pods, "bad", blocked)
 		} else if !hasCode(err, api.Conflict) {
 			errs = append(errs, fmt.Errorf("job %s: %w", job.Name, err))

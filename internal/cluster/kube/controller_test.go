@@ -314,3 +314,19 @@ func TestAJobGetsAnIndexForEachPodWithoutAGoodCard(t *testing.T) {
 	w.becomes("a", api.Run, api.Waiting)
 	check("two pods", 4, broken, hung)
 }
+
+// Kueue itself puts the Jobs of a namespace with a default queue into it.
+func TestAJobThatComesIntoAQueueGivesUpNoIndex(t *testing.T) {
+	w := newWorld(t)
+	plain, queued := w.add(jobs, "plain"), w.add(jobs, "queued")
+	plain.Spec["maxFailedIndexes"], queued.Spec["maxFailedIndexes"] = 2.0, 2.0
+	queued.Labels["kueue.x-k8s.io/queue-name"] = "default"
+	for range 2 {
+		if err := w.reconcile(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if plain.Spec["maxFailedIndexes"] != 2.0 || queued.Spec["maxFailedIndexes"] != 0.0 || w.writes != 1 {
+		t.Errorf("%v without a queue and %v in one after %d changes, want 2 and 0 after one", plain.Spec, queued.Spec, w.writes)
+	}
+}

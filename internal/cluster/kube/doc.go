@@ -9,7 +9,7 @@
 //	})
 //	client, err := kube.Open(kube.Access{}) // as kubectl does: a kubeconfig, or the pod that this runs in
 //	err = client.Apply(ctx, job, kube.Really)
-//	err = client.Scale(ctx, "digits", 5)
+//	err = client.Scale(ctx, job, 5)
 //	seen, err := client.Look(ctx, "digits")
 //	for _, f := range seen.Findings { … }
 //

@@ -177,7 +177,8 @@ func GPUsPerPod(job *batch.Job) int {
 	return max(1, n)
 }
 
-// NewJob returns the Job of an experiment's replicas, with one index for each. If an index fails, the others continue.
+// NewJob returns the Job of an experiment's replicas, with one index for each. If an index fails, the others continue, unless the Job is
+// in a queue.
 func NewJob(r Replicas) (*batch.Job, error) {
 	if err := r.Validate(); err != nil {
 		return nil, fmt.Errorf("kube: job: %w", err)
@@ -200,9 +201,9 @@ func NewJob(r Replicas) (*batch.Job, error) {
 			// These two must be equal so that the size can be changed while the Job runs.
 			Completions: &pods,
 			Parallelism: &pods,
-			// An index that fails too often is given up. If half of them are, the Job fails.
+			// An index that fails too often is given up.
 			BackoffLimitPerIndex: new(int32(20)),
-			MaxFailedIndexes:     new(pods / 2),
+			MaxFailedIndexes:     new(maxFailedIndexes(pods, marked)),
 			// A replica ends with 0 only when its experiment is over. Pods that still wait for a node must not keep the Job open then.
 			SuccessPolicy: &batch.SuccessPolicy{Rules: []batch.SuccessPolicyRule{{SucceededCount: new(int32(1))}}},
 			// Wait until the old pod is gone, since two pods with one index would be the same replica.
@@ -215,6 +216,15 @@ func NewJob(r Replicas) (*batch.Job, error) {
 			},
 		},
 	}, nil
+}
+
+// maxFailedIndexes returns how many indexes a Job with some labels may give up before it fails: half of them, and none in a queue. Kueue
+// wants a ready pod for every index, and would evict the Job again and again, since an index stays failed when the Job is queued again.
+func maxFailedIndexes(pods int32, labels map[string]string) int32 {
+	if labels[queueLabel] != "" {
+		return 0
+	}
+	return pods / 2
 }
 
 // Labels returns the labels of the pods with an experiment's replicas.

@@ -24,7 +24,8 @@ import (
 // documents are applied in their order. Unlike with kubectl, tolerations and the arguments of the replica are added to those that the Job
 // has, since the replica needs them.
 //
-// It is an error if the text has no patch, names a field that Jobs do not have, or changes the Job's name, size or labels.
+// It is an error if the text has no patch, names a field that Jobs do not have, or changes the Job's name, size or labels, or lets a Job in a
+// queue run on with a failed index.
 func Patch(job *batch.Job, text []byte) (*batch.Job, error) {
 	patches, err := readPatches(text)
 	if err != nil {
@@ -34,6 +35,9 @@ func Patch(job *batch.Job, text []byte) (*batch.Job, error) {
 		patched, err := merge(job, patch)
 		if err != nil {
 			return nil, err
+		}
+		if equality.Semantic.DeepEqual(job.Spec.MaxFailedIndexes, patched.Spec.MaxFailedIndexes) && patched.Labels[queueLabel] != job.Labels[queueLabel] {
+			patched.Spec.MaxFailedIndexes = new(maxFailedIndexes(*job.Spec.Completions, patched.Labels))
 		}
 		if err := checkPatched(job, patched); err != nil {
 			return nil, err
@@ -125,6 +129,9 @@ func checkPatched(before, after *batch.Job) error {
 		if after.Labels[key] != labels[key] || after.Spec.Template.Labels[key] != labels[key] {
 			return fmt.Errorf("label %s cannot be changed, leave it out: the Job and its pods are found by it", key)
 		}
+	}
+	if n := after.Spec.MaxFailedIndexes; after.Labels[queueLabel] != "" && after.Spec.BackoffLimitPerIndex != nil && (n == nil || *n > 0) {
+		return errors.New("spec.maxFailedIndexes cannot be changed in a queue, leave it out: Kueue evicts a Job with a failed index again and again")
 	}
 	containers := after.Spec.Template.Spec.Containers
 	for _, c := range containers {

@@ -102,3 +102,25 @@ func TestPatchesThatAreRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestAJobInAQueueGivesUpNoIndex(t *testing.T) {
+	r := some()
+	r.Queue = ""
+	plain, err := kube.NewJob(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	patched, err := kube.Patch(plain, []byte("metadata: {labels: {kueue.x-k8s.io/queue-name: lab}}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := []int32{*plain.Spec.MaxFailedIndexes, *someJob(t).Spec.MaxFailedIndexes, *patched.Spec.MaxFailedIndexes}
+	if diff := cmp.Diff([]int32{r.Pods() / 2, 0, 0}, got); diff != "" {
+		t.Errorf("failed indexes without a queue, with one, and with that of a patch (-want +got):\n%s", diff)
+	}
+	for _, patch := range []string{"spec: {maxFailedIndexes: 1}", "spec: {maxFailedIndexes: null}"} {
+		if _, err := kube.Patch(someJob(t), []byte(patch)); err == nil || !strings.HasPrefix(err.Error(), "spec.maxFailedIndexes") {
+			t.Errorf("%s: %v, want it refused", patch, err)
+		}
+	}
+}

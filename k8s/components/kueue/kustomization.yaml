@@ -12,3 +12,10 @@ patches:
       - op: add
         path: /spec/suspend
         value: true
+  # Kueue wants a ready pod for every index, and would evict a Job that has given one up again and again. So the Job fails instead.
+  - target: {kind: Job, labelSelector: app.kubernetes.io/component=replica}
+    patch: |
+      - {op: add, path: /spec/maxFailedIndexes, value: 0}
+  - target: {kind: JobSet, labelSelector: app.kubernetes.io/component=replica}
+    patch: |
+      - {op: add, path: /spec/replicatedJobs/0/template/spec/maxFailedIndexes, value: 0}

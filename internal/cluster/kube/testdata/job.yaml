@@ -12,7 +12,7 @@ spec:
   backoffLimitPerIndex: 20
   completionMode: Indexed
   completions: 9
-  maxFailedIndexes: 4
+  maxFailedIndexes: 0
   parallelism: 9
   podFailurePolicy:
     rules:
