@@ -20,6 +20,7 @@ import (
 const (
 	maxJSONNesting = 32
 	maxJSONCells   = 1 << 20 // limit of the values in a record
+	maxJSONName    = 512     // limit of the bytes of a key whose value is a list or an object, since each value in it repeats them
 	sampledRecords = 5000    // number of records whose keys become the columns, unless later records have others
 )
 
@@ -55,10 +56,16 @@ func readJSONLines(cfg Config, path string, view View) (*table, error) {
 		return nil, err
 	}
 	defer f.Close()
-	records := &jsonRecords{text: cfg.textOpener(path)}
 	for _, sample := range []int{sampledRecords, 0} { // 0 means all records
+		records := &jsonRecords{text: cfg.textOpener(path)}
 		if err := records.learn(f, sample); err != nil {
 			return nil, fmt.Errorf("%s: %w", path, withRemedy(err))
+		}
+		if records.learnt == sample && records.isSparse() { // Only all records tell which keys are rare.
+			continue
+		}
+		if err := records.dropRareKeys(cfg); err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
 		}
 		if records.names != nil {
 			cfg.Header = new(true)
@@ -84,10 +91,15 @@ var errNewKey = errors.New("a new key")
 
 var errNoRecords = errors.New("no records")
 
+// droppedKey is the index of a key that has no column.
+const droppedKey = -1
+
 // jsonRecords returns records as rows of cells.
 type jsonRecords struct {
-	names []string       // of the columns; nil where records are lists
-	at    map[string]int // index of each name
+	names  []string       // of the columns; nil where records are lists
+	at     map[string]int // index of each name, or droppedKey
+	uses   map[string]int // number of the learnt records that have each name
+	learnt int            // number of these records
 
 	text    textOpener
 	plain   *plainJSON
@@ -119,7 +131,9 @@ func (j *jsonRecords) learn(f *os.File, sample int) error {
 		if objects > 0 && objects < j.number {
 			return j.mixed()
 		}
+		j.learnt++
 		for _, name := range r.names {
+			j.uses[name]++
 			if _, known := j.at[name]; !known {
 				j.at[name] = len(j.names)
 				j.names = append(j.names, name)
@@ -151,7 +165,7 @@ func (j *jsonRecords) open(f *os.File) error {
 		return err
 	}
 	if j.at == nil {
-		j.at = map[string]int{}
+		j.at, j.uses = map[string]int{}, map[string]int{}
 	}
 	j.plain = &plainJSON{text: bufio.NewReader(text)}
 	j.dec, j.listed, j.number = json.NewDecoder(j.plain), one, 0
@@ -228,7 +242,9 @@ func (j *jsonRecords) next() ([]string, error) {
 				return nil, errNewKey
 			}
 		}
-		j.cells[at], j.numbers[at] = r.cells[i], r.numbers[i]
+		if at != droppedKey {
+			j.cells[at], j.numbers[at] = r.cells[i], r.numbers[i]
+		}
 	}
 	return j.cells, nil
 }
@@ -291,6 +307,9 @@ type jsonRecord struct {
 func (r *jsonRecord) values(name string, kind json.Delim, depth int) error {
 	if depth > maxJSONNesting {
 		return fmt.Errorf("more than %d lists or objects within one another", maxJSONNesting)
+	}
+	if len(name) > maxJSONName {
+		return fmt.Errorf("a key of %d bytes with a list or an object, %.40q…: want at most %d", len(name), name, maxJSONName)
 	}
 	for i := 0; r.dec.More(); i++ {
 		key := strconv.Itoa(i)

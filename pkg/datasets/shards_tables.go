@@ -355,6 +355,9 @@ func joinJSONLines(cfg Config, path string, files []string, view View) (*table, 
 		}
 		comments += records.plain.comments
 	}
+	if err := records.dropRareKeys(cfg); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
 	if records.names != nil {
 		cfg.Header = new(true)
 	}

@@ -151,7 +151,7 @@ func (t *reader) categories(h *head, sample []record, label int) (map[int]bool, 
 		}
 		found := false
 		if strings.Contains(pattern, "*") {
-			like := likePattern(pattern)
+			like := LikePattern(pattern)
 			for i, name := range h.names {
 				if i != label && like.MatchString(name) && !slices.Contains(t.index, i) && (t.Other || (t.holdsText(sample, i) || t.hasRanks(sample, i) || t.mostlyText(sample, i) && !identifiers.MatchString(name)) && repeats(sample, i)) {
 					out[i], found = true, true
@@ -187,8 +187,8 @@ func (t *reader) hasRanks(sample []record, c int) bool {
 	return ranks > 1 && unitOf(sample, c) == ""
 }
 
-// likePattern returns an expression for the names that a pattern with asterisks selects.
-func likePattern(pattern string) *regexp.Regexp {
+// LikePattern returns an expression for the names that a pattern with asterisks selects.
+func LikePattern(pattern string) *regexp.Regexp {
 	return regexp.MustCompile("(?is)^" + strings.ReplaceAll(regexp.QuoteMeta(pattern), `\*`, ".*") + "$")
 }
 
@@ -200,7 +200,7 @@ func (t *reader) leftOut(h *head, label int) (map[int]bool, error) {
 		if found >= 0 {
 			out[found] = true
 		} else if strings.Contains(pattern, "*") {
-			like := likePattern(pattern)
+			like := LikePattern(pattern)
 			for i, name := range h.names {
 				if like.MatchString(name) {
 					out[i], found = true, i
