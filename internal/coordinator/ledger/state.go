@@ -7,6 +7,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"iter"
 	"maps"
 	"slices"
 	"time"
@@ -83,18 +84,16 @@ func (s *State) Experiments() []Experiment {
 	return out
 }
 
-// Working returns all experiments in the order of their creation. It is fast enough to be called many times a second: experiments that have
-// ended and have no lease only have their name, owner, phase and message.
-func (s *State) Working() []Experiment {
-	out := make([]Experiment, len(s.experiments))
-	for i, e := range s.experiments {
-		if !e.Phase.Final() || len(e.Replicas) > 0 {
-			out[i], _ = e.view()
-			continue
+// All yields the experiments in the order of their creation, without the cost of copies. They are the state's own: they must not be changed,
+// or kept beyond the next entry.
+func (s *State) All() iter.Seq[*Experiment] {
+	return func(yield func(*Experiment) bool) {
+		for _, e := range s.experiments {
+			if !yield(&e.Experiment) {
+				return
+			}
 		}
-		out[i] = Experiment{ID: e.ID, ExpCreate: ExpCreate{Name: e.Name, Owner: e.Owner}, Desired: e.Desired, Phase: e.Phase, Message: e.Message}
 	}
-	return out
 }
 
 // Nodes returns the coordinators, sorted by name.

@@ -411,8 +411,7 @@ func TestWordsOfValues(t *testing.T) {
 	}
 }
 
-// Who looks at all experiments many times a second gets little of those that have ended, and all of the others.
-func TestWorkingIsBriefAboutTheEnd(t *testing.T) {
+func TestAllYieldsWhatExperimentsCopies(t *testing.T) {
 	j := newJournal(t)
 	for n, name := range []string{"running", "leased", "ended"} {
 		j.running(id(n+1), name)
@@ -424,11 +423,11 @@ func TestWorkingIsBriefAboutTheEnd(t *testing.T) {
 	for _, r := range j.experiment(id(3)).Replicas {
 		j.do(id(3), LeaseEnd{Replica: r.Name, Token: r.Token})
 	}
-	all, some := j.s.Experiments(), j.s.Working()
-	if !reflect.DeepEqual(all[:2], some[:2]) {
-		t.Errorf("%+v, want %+v", some[:2], all[:2])
+	var all []Experiment
+	for e := range j.s.All() {
+		all = append(all, *e)
 	}
-	if e := some[2]; e.ID != id(3) || e.Name != "ended" || e.Phase != Failed || e.Message != "not finite" || e.Cuts != nil || e.Spec != nil {
-		t.Errorf("%+v", e)
+	if want := j.s.Experiments(); len(all) != 3 || !reflect.DeepEqual(all, want) {
+		t.Errorf("%+v, want %+v", all, want)
 	}
 }

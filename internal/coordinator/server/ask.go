@@ -216,7 +216,7 @@ func (c *call) useToken(in api.Ask) error {
 
 func (c *call) listPool() (any, error) {
 	var working []ledger.Experiment
-	if err := c.view(func(st *ledger.State) { working = st.Working() }); err != nil {
+	if err := c.view(func(st *ledger.State) { working, _ = selectExperiments(st, interest{}) }); err != nil {
 		return nil, err
 	}
 	var out []api.PoolReplica

@@ -11,7 +11,7 @@ import (
 
 // feed reads the state once for all clients that watch it. It is safe for concurrent use.
 type feed struct {
-	node Node
+	node Ledger
 
 	mu      sync.Mutex
 	last    *look
@@ -28,8 +28,15 @@ type look struct {
 // lookPause is the shortest time between two reads of the state, so that clients get several quick changes together.
 const lookPause = 20 * time.Millisecond
 
-// look returns the state, and a channel that is closed when there is a newer one.
-func (f *feed) look(ctx context.Context) (*look, <-chan struct{}, error) {
+// look returns the state, and a channel that is closed when there is a newer one. With a name, it has only that experiment.
+func (f *feed) look(ctx context.Context, only string) (*look, <-chan struct{}, error) {
+	if only != "" {
+		return f.read(ctx, func(st *ledger.State, into *look) {
+			if e, ok := st.Experiment(only); ok {
+				into.experiments = []ledger.Experiment{e}
+			}
+		})
+	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.last != nil {
@@ -39,15 +46,18 @@ func (f *feed) look(ctx context.Context) (*look, <-chan struct{}, error) {
 			return f.last, f.changed, nil
 		}
 	}
-	changed := f.node.Changed() // first, so that no change is missed
-	next := &look{}
-	index, _, err := f.node.View(ctx, consensus.Stale, func(st *ledger.State) {
-		next.experiments, next.nodes = st.Experiments(), st.Nodes()
-	})
+	next, changed, err := f.read(ctx, func(st *ledger.State, into *look) { into.experiments, into.nodes = st.Experiments(), st.Nodes() })
 	if err != nil {
 		return nil, nil, err
 	}
-	next.index = index
 	f.last, f.changed = next, changed
 	return next, changed, nil
+}
+
+// read makes a new look, which take fills.
+func (f *feed) read(ctx context.Context, take func(st *ledger.State, into *look)) (next *look, changed <-chan struct{}, err error) {
+	changed = f.node.Changed() // first, so that no change is missed
+	next = &look{}
+	next.index, _, err = f.node.View(ctx, consensus.Stale, func(st *ledger.State) { take(st, next) })
+	return next, changed, err
 }

@@ -127,15 +127,18 @@ type leadership struct {
 // cluster is the part of the state that the scheduler uses.
 type cluster struct {
 	index  uint64              // of the log
-	exps   []ledger.Experiment // in the order of creation
+	pool   interest            // for which the experiments were selected
+	exps   []ledger.Experiment // see selectExperiments, also for untold
+	untold []ledger.ID
 	secret [32]byte
 	nats   []string
 	quotas []ledger.Quota
 }
 
 func (l *leadership) read(ctx context.Context) (c cluster, err error) {
+	c.pool = l.pool.findInterest()
 	c.index, _, err = l.ledger.View(ctx, consensus.Leader, func(st *ledger.State) {
-		c.exps = st.Working()
+		c.exps, c.untold = selectExperiments(st, c.pool)
 		_, c.secret, _ = st.Cluster()
 		c.nats, c.quotas = natsOf(st, l.name), st.Quotas()
 	})
@@ -223,6 +226,11 @@ func (l *leadership) look(ctx context.Context) (next time.Time, err error) {
 			l.pool.reply(id, exp, c.index, c.assignment(e))
 		}
 	}
+	for _, id := range c.untold {
+		if err := l.phase(ctx, &ledger.Experiment{ID: id}, ledger.Queued, behindMessage); err != nil {
+			return next, err
+		}
+	}
 	return next, nil
 }
 
@@ -236,7 +244,11 @@ func (l *leadership) limit(e *ledger.Experiment) {
 }
 
 func find(exps []ledger.Experiment, id ledger.ID) *ledger.Experiment {
-	return &exps[slices.IndexFunc(exps, func(e ledger.Experiment) bool { return e.ID == id })]
+	i := 0
+	for exps[i].ID != id { // slices.IndexFunc would copy each
+		i++
+	}
+	return &exps[i]
 }
 
 func (c *cluster) assignment(e *ledger.Experiment) api.Assignment {
@@ -325,6 +337,10 @@ func (l *leadership) answerAtOnce(c cluster, h *idleReplica, caller caller) {
 		return
 	}
 	if h.bound != "" {
+		if !c.pool.names[h.bound] { // It has asked after the state was read, which causes another look.
+			h.away = true
+			return
+		}
 		i := slices.IndexFunc(c.exps, func(e ledger.Experiment) bool { return e.Name == h.bound })
 		if i < 0 {
 			end(42, "experiment %s: not found", h.bound)

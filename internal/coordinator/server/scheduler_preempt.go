@@ -43,6 +43,9 @@ func (s shares) compare(a, b string) int {
 
 // next returns the index of the contender in a level that gets the next replica.
 func (s shares) next(level []*contender) (first int) {
+	if len(s.of) == 0 {
+		return 0
+	}
 	for i, c := range level {
 		if s.compare(c.Owner, level[first].Owner) < 0 {
 			first = i

@@ -30,7 +30,7 @@ func (c *call) watch() (any, error) {
 			return nil, err
 		}
 	}
-	now, changed, err := c.feed.look(c.r.Context())
+	now, changed, err := c.feed.look(c.r.Context(), w.only)
 	if err != nil {
 		return nil, err
 	}
@@ -40,7 +40,7 @@ func (c *call) watch() (any, error) {
 		if err := stream.wait(changed, tick); err != nil {
 			return handled{}, nil
 		}
-		if now, changed, err = c.feed.look(c.r.Context()); err != nil {
+		if now, changed, err = c.feed.look(c.r.Context(), w.only); err != nil {
 			return handled{}, nil
 		}
 	}
@@ -56,7 +56,7 @@ func (c *call) watch() (any, error) {
 		if err := stream.wait(changed, tick); err != nil {
 			return handled{}, nil
 		}
-		if now, changed, err = c.feed.look(c.r.Context()); err != nil {
+		if now, changed, err = c.feed.look(c.r.Context(), w.only); err != nil {
 			return handled{}, nil
 		}
 	}
