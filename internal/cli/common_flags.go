@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/signal"
 	"slices"
+	"strings"
 	"syscall"
 	"time"
 
@@ -52,6 +53,9 @@ var errParent = errors.New("standard input was closed, and --end-with-parent end
 // around runs the work of a command.
 func around(cmd *cobra.Command, args []string, own func(*cobra.Command, []string) error) error {
 	cmd.SetContext(advice.WithCaller(cmd.Context(), console.CallerOf(cmd)))
+	if err := checkLimits(cmd.Flags()); err != nil && !strings.HasSuffix(cmd.CommandPath(), "quota set") { // a quota allocates nothing
+		return err
+	}
 	if err := checkCommandOutputs(cmd, args); err != nil {
 		return err
 	}

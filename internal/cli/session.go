@@ -391,6 +391,9 @@ func (s *session) decode(fields map[string]any, op operation, flags *pflag.FlagS
 			}
 		}
 	}
+	if err := checkLimits(flags); err != nil {
+		return err
+	}
 	if needsPoints {
 		file, _ := fields["points"].(string)
 		if file == "" {

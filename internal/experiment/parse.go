@@ -142,6 +142,7 @@ func build(root *node, name string, known []Fault, given facts) (*Config, []Faul
 	}
 	d.structValue(root, reflect.ValueOf(c).Elem(), "")
 	c.origins = maps.Clone(d.origins)
+	d.dropExcess(c, Origin{File: name})
 	maps.DeleteFunc(c.origins, func(path string, _ Origin) bool { return d.isExcused(path) }) // the default is used
 	if !c.isSet("name") {
 		base := filepath.Base(name)

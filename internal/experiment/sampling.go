@@ -77,6 +77,9 @@ func (c *Config) overrideSampling(sets []string) (*Config, error) {
 			if chains, err = strconv.Atoi(strings.TrimSpace(value)); err != nil || chains < 1 {
 				return nil, fmt.Errorf("tempering.chains: %s, want a whole number of at least 1", value)
 			}
+			if err := CheckCounts(map[string]int{key: chains}); err != nil {
+				return nil, err
+			}
 			if s := c.Sampler; c.Model.IsField() || s.IsFlow() || s.Settles() {
 				return nil, fmt.Errorf("tempering.chains: sampler.kind: %s makes each sample by a separate run: leave it out", s.Kind)
 			}

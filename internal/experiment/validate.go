@@ -38,6 +38,9 @@ func under(section string, err error) (errs []error) {
 // Validate reports every fault of a resolved experiment. Each error starts with its key: `sampler.step_size: -0.1, want a positive number`.
 // What depends on the data, such as the dimension of the model, is checked when they are read.
 func (c *Config) Validate() error {
+	if err := c.validateLimits(); err != nil { // first, since other checks allocate by these numbers
+		return err
+	}
 	if c.Tempering.Chains == AllRows && !c.startsAtData() {
 		return fmt.Errorf("tempering.chains: all under loss.kind: %s, want a number: a chain starts at every row under %s alone", c.Loss.Kind, plainCD)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -76,6 +77,12 @@ func buildParts(ctx context.Context, cfg *experiment.Config, opts Options) (*mod
 	if opts.KeepData && opts.Data != nil {
 		return nil, nil, errors.New("keep data: the rows come from a program, want those of a file")
 	}
+	if err := experiment.CheckCounts(map[string]int{"replicas": opts.Replicas, "check-serial": opts.CheckSerial}); err != nil {
+		return nil, nil, err
+	}
+	if err := cfg.CheckLimits(); err != nil && !opts.Resume {
+		return nil, nil, cfg.Misfit(err)
+	}
 	var notes []string
 	parts, err := apart(ctx, func() (p *model.Model, err error) {
 		if !opts.Resume {
@@ -100,6 +107,9 @@ func checkParts(ctx context.Context, parts *model.Model, opts Options) error {
 	if err := errors.Join(evaluate.New(parts).CheckPatience(), parts.CheckMemory(hostmem.Limit())); err != nil {
 		return err
 	}
+	if err := checkMemoryOfShards(parts.Config, hostmem.Limit()); err != nil && opts.Spawn != SpawnNone {
+		return err
+	}
 	if opts.Spawn != "" && !slices.Contains(Spawns(), opts.Spawn) {
 		return fmt.Errorf("spawn: %q, want one of %s", opts.Spawn, strings.Join(Spawns(), ", "))
 	}
@@ -110,6 +120,15 @@ func checkParts(ctx context.Context, parts *model.Model, opts Options) error {
 		if opts.Progress != nil {
 			fmt.Fprintf(opts.Progress, "check serial: the first steps, made twice and with a cut and a restore between, give the same bits\n")
 		}
+	}
+	return nil
+}
+
+// checkMemoryOfShards returns an error if the chains of all shards and groups need more than the total bytes of one machine.
+func checkMemoryOfShards(cfg *experiment.Config, total int64) error {
+	t, groups := cfg.Tempering, cfg.Averaging.Groups
+	if err := hostmem.Check(float64(groups)*float64(t.Chains)*float64(t.Rungs), hostmem.ChainOverhead, total); err != nil && cfg.Loss.Chains() {
+		return advice.Keyf("tempering.chains", "%d on %d rungs with averaging.groups: %d %w: want fewer, or replicas on other machines", t.Chains, t.Rungs, groups, err)
 	}
 	return nil
 }

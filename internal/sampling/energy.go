@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/probes"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -115,6 +116,8 @@ func (o SampleOptions) Validate() error {
 			errs = append(errs, fmt.Errorf("reference: %w", err))
 		}
 	}
+	errs = append(errs, experiment.CheckCounts(map[string]int{"burn": o.Burn, "gap": o.Gap, "thin": o.Thin, "steps": o.Sampler.Steps,
+		"rungs": o.Tempering.Rungs, "chains": o.Tempering.Chains}))
 	return errors.Join(append(errs, o.Sampler.Validate(), o.Tempering.Validate())...)
 }
 

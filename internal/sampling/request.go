@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -35,6 +36,11 @@ type Length struct {
 
 // limited reports whether the user has a rule that ends the scans.
 func (l Length) limited() bool { return l.Scans > 0 || l.Stop != Until{} }
+
+// CheckLimits returns an error for each number of scans above its limit.
+func (l Length) CheckLimits() error {
+	return experiment.CheckCounts(map[string]int{"burn": *cmp.Or(l.Burn, new(0)), "gap": l.Gap, "scans": max(l.MinScans, l.Scans)})
+}
 
 // CheckMemory returns an error if this process cannot hold the samples, of dim numbers each. With a rule that ends the scans they may be fewer.
 func (l Length) CheckMemory(dim int) error {
@@ -66,6 +72,9 @@ func (l Length) Measured(ladders, usualGap, verdictScans int) (gap, scans, beyon
 func (r Request) Plan(e models.Energy) (o SampleOptions, err error) {
 	if r.Samples < 1 {
 		return o, fmt.Errorf("samples: %d, want at least 1", r.Samples)
+	}
+	if err := r.CheckLimits(); err != nil {
+		return o, err
 	}
 	_, discrete := e.(models.Discrete)
 	o = SampleOptions{Samples: r.Samples, Burn: *cmp.Or(r.Burn, new(Burn)), Seed: Seed, ReferenceStd: ReferenceStd, FindReference: !discrete, Stop: r.Stop}

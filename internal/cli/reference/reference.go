@@ -65,7 +65,7 @@ func Pages() ([]Page, error) {
 	for _, f := range all {
 		pages = append(pages, Page{f.file, f.page()})
 	}
-	pages = append(pages, Page{metricsFile, metricsPage()}, Page{findingsFile, findingsPage()}, Page{environmentFile, environmentPage()})
+	pages = append(pages, Page{metricsFile, metricsPage()}, Page{findingsFile, findingsPage()}, Page{limitsFile, limitsPage()}, Page{environmentFile, environmentPage()})
 	return pages, nil
 }
 
@@ -107,6 +107,7 @@ Every component by its name in an experiment's file, with its options, its formu
 	}
 	fmt.Fprintf(&b, "| [Metrics](%s) | the keys of `%s` |\n", metricsFile, runlog.MetricsFile)
 	fmt.Fprintf(&b, "| [Findings](%s) | the codes of verdicts, warnings and advice |\n", findingsFile)
+	fmt.Fprintf(&b, "| [Limits](%s) | the largest values of keys and flags |\n", limitsFile)
 	fmt.Fprintf(&b, "| [Environment](%s) | the variables that Kelvin reads and sets |\n", environmentFile)
 	return b.String()
 }

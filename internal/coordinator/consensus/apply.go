@@ -70,9 +70,7 @@ func By(ctx context.Context, token string) context.Context {
 // [*NotLeaderError], after [ErrTransfer], and after the ledger's ErrUnsupported, which means that some coordinators do not support the
 // command yet. After [ErrUncertain] it is unknown whether something was changed.
 func (n *Node) Apply(ctx context.Context, exp ledger.ID, command ledger.Command) (ledger.Outcome, error) {
-	fail := func(err error) (ledger.Outcome, error) {
-		return ledger.Outcome{}, fmt.Errorf("apply %T: %w", command, err)
-	}
+	fail := func(err error) (ledger.Outcome, error) { return ledger.Outcome{}, err } // without the command's type, since users read it
 	entry := ledger.Entry{Exp: exp, At: time.Now(), Command: command}
 	var level uint32
 	n.fsm.view(func(s *ledger.State) {

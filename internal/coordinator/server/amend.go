@@ -85,6 +85,9 @@ func amendmentOf(e ledger.Experiment, sets []string) (cmd ledger.ExpAmend, err e
 	if span := is.Config.Optimizer.Cooldown; len(span) == 2 && is.Steps == was.Steps && is.Config.Train.Steps != was.Config.Train.Steps {
 		return cmd, fmt.Errorf("train.steps: %d, and the cooldown ends at step %d: give a larger train.max_time, or set it to 0", is.Config.Train.Steps, span[1])
 	}
+	if err := is.Config.CheckSize(is.YAML, ledger.MaxSpec); err != nil {
+		return cmd, err
+	}
 	cmd = ledger.ExpAmend{Spec: is.YAML, Steps: uint64(is.Steps), CutEvery: e.CutEvery}
 	if is.CutEvery != was.CutEvery {
 		cmd.CutEvery = is.CutEvery

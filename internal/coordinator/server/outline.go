@@ -1,6 +1,10 @@
 package server
 
 import (
+	"cmp"
+	"fmt"
+
+	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/training"
@@ -28,4 +32,15 @@ func readOutline(text []byte, dir string) (outline, error) {
 		Layout: job.Layout(), Averaging: job.Averaging(), CutEvery: job.CutInterval(),
 	}
 	return outline{Outline: read, spec: text, sampling: &job}, nil
+}
+
+// checkLimits returns an error if the experiment is too large to be submitted.
+func (o outline) checkLimits() error {
+	if o.sampling == nil {
+		return cmp.Or(o.Config.CheckLimits(), o.Config.CheckSize(o.YAML, ledger.MaxSpec))
+	}
+	if len(o.YAML) > ledger.MaxSpec {
+		return fmt.Errorf("sample: %d bytes, want at most %d: shorten the command", len(o.YAML), ledger.MaxSpec)
+	}
+	return nil
 }

@@ -257,10 +257,10 @@ func check(yaml []byte, dir string) (Submitted, error) {
 	if err != nil {
 		return Submitted{}, err
 	}
-	shards := 0
-	for group := range outline.Layout.Groups {
-		shards += len(outline.Layout.Shards(group))
+	if err := outline.checkLimits(); err != nil {
+		return Submitted{}, err
 	}
+	shards := outline.Layout.NumShards()
 	return Submitted{Name: outline.Config.Name, YAML: outline.YAML, Rest: outline.Rest, Steps: uint64(outline.Steps), Shards: uint32(shards), CutEvery: outline.CutEvery,
 		timed: outline.Config.Train.MaxTime > 0}, nil
 }

@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
@@ -112,6 +113,9 @@ func (m *Model) solve(ctx context.Context, x *datasets.Dataset, effort Effort, o
 	}
 	if effort.Scans != 0 && effort.Scans < contexts.MinScans {
 		return nil, none, invalid(InvalidOption, "scans", "%d, want at least %d", effort.Scans, contexts.MinScans)
+	}
+	if limit, _ := experiment.FindLimit("scans"); effort.Scans > limit {
+		return nil, none, invalid(InvalidOption, "scans", "%d, want at most %d", effort.Scans, limit)
 	}
 	usable, err := m.scaleContexts(x)
 	if err != nil {

@@ -117,6 +117,9 @@ func (m *Model) Sample(ctx context.Context, r SampleRequest) (*Samples, error) {
 	if r.Samples < 1 {
 		return nil, invalid(InvalidOption, "samples", "%d, want at least 1", r.Samples)
 	}
+	if err := r.CheckLimits(); err != nil {
+		return nil, invalid(InvalidOption, "", "%v", err)
+	}
 	m, others, err := m.WithBlend(ctx, r.Set)
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -39,7 +40,7 @@ func (o FillOptions) Validate() error {
 	case o.Scans != 0 && o.Scans < minScans:
 		return advice.Keyf("scans", "%d, want at least %d", o.Scans, minScans)
 	}
-	return nil
+	return experiment.CheckCounts(map[string]int{"scans": o.Scans})
 }
 
 // Filled has rows whose gaps are filled. Known cells keep their values everywhere.
