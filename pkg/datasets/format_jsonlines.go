@@ -145,7 +145,7 @@ func (j *jsonRecords) learn(f *os.File, sample int) error {
 		return errNoRecords
 	case objects > 0 && j.names == nil:
 		return errors.New("no record has a value")
-	case j.number == 1 && j.nested:
+	case j.learnt == 1 && j.nested:
 		return errors.New("a single record with lists or objects in it: want a record for each row, as DataFrame.to_json(path, orient=\"records\", lines=True) writes them")
 	}
 	return nil
