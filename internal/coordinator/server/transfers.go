@@ -69,7 +69,11 @@ func (c *call) mayRead(digest ledger.Digest) error {
 		case found:
 		case replica:
 			name := []byte(samplejob.BlobPrefix + digest.String())
-			found = slices.ContainsFunc(st.Working(), func(e ledger.Experiment) bool { return bytes.Contains(e.Spec, name) && c.may(e.Name) })
+			for e := range st.All() {
+				if found = (!e.Phase.Final() || len(e.Replicas) > 0) && bytes.Contains(e.Spec, name) && c.may(e.Name); found {
+					break
+				}
+			}
 		default:
 			found = slices.ContainsFunc(st.Experiments(), func(e ledger.Experiment) bool {
 				_, named := e.References()[digest]
