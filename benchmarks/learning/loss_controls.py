@@ -3,6 +3,7 @@ and noise that suit such rows, an average of its weights, and the time of sampli
 import copy
 import time
 from collections.abc import Callable
+from typing import NamedTuple
 
 import torch
 from torch import Tensor, nn
@@ -15,9 +16,15 @@ from benchmarks.learning.controls import WIDE_BASE, batch_of, minimise, on_gauss
 
 RATES = (0.002, 0.006, 0.02)
 BATCH, IMAGE_BATCH = 256, 128
-LANGEVIN_STEP, SIGMA = 0.01, 0.1  # in deviations of the rows
 AVERAGED_SHARE = 0.1  # of the steps so far
 FLOW_STEPS, SAMPLING_STEPS = 25, 300
+
+
+class Noise(NamedTuple):
+    """In deviations of the rows. TorchEBM's defaults are 0.001 and 0.01."""
+
+    langevin_step: float = 0.01
+    sigma: float = 0.1  # of denoising
 
 
 class Confined(BaseModel):
@@ -31,14 +38,14 @@ class Confined(BaseModel):
         return on_gaussian_base(self.net, torch.tensor(0.0), torch.tensor(WIDE_BASE))(x)
 
 
-LOSSES: dict[str, Callable[[nn.Module], nn.Module]] = {
-    "persistent": lambda model: losses.ContrastiveDivergence(model, LangevinDynamics(model, LANGEVIN_STEP), persistent=True, init_steps=0),
-    "cd": lambda model: losses.ContrastiveDivergence(model, LangevinDynamics(model, LANGEVIN_STEP)),
-    "exact": losses.ScoreMatching,
-    "sliced": losses.SlicedScoreMatching,
-    "denoising": lambda model: losses.DenoisingScoreMatching(model, SIGMA),
-    "equilibrium": losses.EquilibriumMatchingLoss,
-    "flow": losses.FlowMatchingLoss,
+LOSSES: dict[str, Callable[[nn.Module, Noise], nn.Module]] = {
+    "persistent": lambda model, noise: losses.ContrastiveDivergence(model, LangevinDynamics(model, noise.langevin_step), persistent=True, init_steps=0),
+    "cd": lambda model, noise: losses.ContrastiveDivergence(model, LangevinDynamics(model, noise.langevin_step)),
+    "exact": lambda model, _: losses.ScoreMatching(model),
+    "sliced": lambda model, _: losses.SlicedScoreMatching(model),
+    "denoising": lambda model, noise: losses.DenoisingScoreMatching(model, noise.sigma),
+    "equilibrium": lambda model, _: losses.EquilibriumMatchingLoss(model),
+    "flow": lambda model, _: losses.FlowMatchingLoss(model),
 }
 FIELD_LOSSES = ("equilibrium", "flow")
 
@@ -46,15 +53,16 @@ FIELD_LOSSES = ("equilibrium", "flow")
 class Control:
     """A training of a network of rows [n, dim]. Its rate is constant and its weights are averaged, so that it can be judged at any time."""
 
-    def __init__(self, loss: str, net: nn.Module, rows: Tensor, rate: float, batch: int):
+    def __init__(self, loss: str, net: nn.Module, rows: Tensor, rate: float, batch: int, noise: Noise):
         self.name = loss
         self.rate = rate
         self.batch = batch
+        self.noise = noise
         self.mean, self.std = rows.mean(0), rows.std(0)
         self.rows = (rows - self.mean) / self.std
         self.model = net if loss in FIELD_LOSSES else Confined(net)
         self.average = copy.deepcopy(self.model).requires_grad_(False)
-        self.loss = LOSSES[loss](self.model)
+        self.loss = LOSSES[loss](self.model, noise)
         self.optimizer = torch.optim.Adam(self.model.parameters(), rate, fused=True)
         self.steps = 0
         self.seconds = 0.0
@@ -77,11 +85,11 @@ class Control:
 
     def sample(self, n: int) -> Tensor:
         """Rows [n, dim] in the units of the data, by Langevin's chains or the flow from standard normal noise."""
-        noise = torch.randn(n, len(self.mean))
+        starts = torch.randn(n, len(self.mean))
         if self.name not in FIELD_LOSSES:
-            z = LangevinDynamics(self.average, LANGEVIN_STEP).sample(x=noise, n_steps=SAMPLING_STEPS)
+            z = LangevinDynamics(self.average, self.noise.langevin_step).sample(x=starts, n_steps=SAMPLING_STEPS)
         else:
-            z = FlowSampler(self.velocity, integrator="heun").sample(x=noise, n_steps=FLOW_STEPS)
+            z = FlowSampler(self.velocity, integrator="heun").sample(x=starts, n_steps=FLOW_STEPS)
         return self.mean + self.std * z.detach()
 
     def velocity(self, x: Tensor, t: Tensor) -> Tensor:
