@@ -20,8 +20,10 @@ func (e Evaluator) AddTroubles(ev *Evaluation, lasting []progress.Trouble) {
 	e.advise(ev)
 }
 
-// AddRate adds how far the learning rate was lowered during a training with the given records. [Evaluator.AddTroubles] must follow.
+// AddRate adds how far the learning rate was lowered during a training with the given records, and whether its held-out loss still fell.
+// [Evaluator.AddTroubles] must follow.
 func AddRate(ev *Evaluation, records []runlog.Record) {
+	ev.lossTrend = findLossTrend(records)
 	if factor := progress.RateOf(records).MeanFactor(); factor < 1 {
 		ev.RateFactor = factor
 	}
@@ -58,6 +60,7 @@ func (e Evaluator) advise(ev *Evaluation) {
 		add(advice.Warnf("low_rate", "the learning rate was lowered to %.2g times optimizer.lr on average, since the chains lagged behind the model", ev.RateFactor).
 			With(": for a higher rate use ", keepingUp(e.Config)...))
 	}
+	add(e.describeCopies(ev))
 	explained := len(all) > 0
 	if ev.Outside != nil && *ev.Outside > 0.1 {
 		add(advice.Warnf("samples_outside", "%.0f %% of the samples are far outside of all data", 100**ev.Outside).With(": use ", confining(e.Config)...))
@@ -133,6 +136,7 @@ func (e Evaluator) describeUnusualRate(ev *Evaluation) (none advice.Finding) {
 	mayBeDefault := haveSameShape(e.Config.Optimizer.LR, usual)
 	const problem = "the learning rate of %g is far %s the default, which begins at %g, and the model has learnt too little"
 	switch {
+	case mayBeDefault && model.IsValidatedByLoss(e.Model): // A stored experiment does not tell how its rows have changed the default.
 	case rate > farFactor*growth*usual.Start:
 		return advice.Warnf(codeRate, problem, rate, "above", usual.Start).With(": use ", advice.Smaller("optimizer.lr", usual.Start).OnlyIn(advice.Train))
 	case rate < usual.Start/farFactor && !mayBeDefault && !ev.Overfitted: // A higher rate would only overfit sooner.
@@ -160,6 +164,9 @@ func (e Evaluator) moreLearning(ev *Evaluation) remedies {
 	c := e.Config
 	if f := e.describeUnusualRate(ev); f.Code != "" {
 		return f.Remedies
+	}
+	if r := e.insteadOfMoreSteps(ev); r != nil {
+		return r
 	}
 	// Validation has rejected the last weights, or has ended the training at one of its checks.
 	if c.Train.KeepLatest && ev.Kept != nil && (*ev.Kept < ev.Step || ev.Step < e.Steps && ev.Step%max(1, c.Evaluate.Every) == 0) {

@@ -139,6 +139,7 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 		optional(e.evaluator.classify(ev))
 		e.evaluator.compareImages(ev)
 		e.evaluator.detect(ev)
+		optional(e.evaluator.measureCopies(ev))
 		optional(ev.finishMMD())
 		ev.finishMMD = nil
 		ev.samples = drawn

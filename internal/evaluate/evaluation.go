@@ -103,6 +103,8 @@ type Evaluation struct {
 	DetectionNullSD *float64 `json:"detection_null_sd"` // its standard deviation for equal distributions
 	// DetectionTrain is the same AUROC for training rows in place of the samples. It is nil unless both differ from the test rows.
 	DetectionTrain *float64 `json:"detection_train_auroc,omitempty"`
+	// Copies tests whether the samples of a field, or of equilibrium matching, copy training rows; nil for other models.
+	Copies *Copies `json:"copies,omitempty"`
 	// Marginals has the columns of a table whose shares or quantiles differ between samples and training rows, the most certain first.
 	Marginals []MarginalDifference `json:"marginals,omitempty"`
 
@@ -200,6 +202,8 @@ type Evaluation struct {
 	statesGain bool            // Fit says what the network adds to its base
 	shortened  string          // see [Evaluation.noteShortened]
 	subspace   *model.Subspace // in which the rows lie; nil if they have full rank
+
+	lossTrend lossTrend // see [AddRate]
 
 	grid diagnostics.Quadrature // the limits of a quadrature; zero for its defaults
 }

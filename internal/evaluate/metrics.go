@@ -80,6 +80,7 @@ func (ev *Evaluation) Numbers() []Number {
 		{Key: "spectrum_ratio", Title: "power spectrum", Format: "%.3g", Value: ev.SpectrumRatio, Remark: "samples over test images, in the worst octave and channel; 1 is ideal"},
 		{Key: "histogram_distance", Title: "histogram distance", Format: "%.3f", Better: Lower, Value: ev.HistogramDistance, Remark: "Wasserstein distance of the pixels of the worst channel, in standard deviations"},
 		{Key: "detection_auroc", Title: "detection AUROC", Format: "%.3f", Better: Lower, Head: true, Value: ev.Detection, Remark: fmt.Sprintf("samples against test rows; 0.5 ± %.2g is ideal", valueOrZero(ev.DetectionNullSD))},
+		ev.copiesNumber(),
 		{Key: "mmd2", Title: "MMD²", Format: "%.3g", Better: Lower, Head: true, Value: ev.MMD2, Remark: fmt.Sprintf("± %.2g if both distributions were equal", valueOrZero(ev.MMDNullSD)), Missing: ev.SamplesDoubt},
 		{Key: "sliced_w1", Title: "sliced Wasserstein-1", Format: "%.3g", Head: true, Value: ev.SlicedW1, Remark: fmt.Sprintf("%d samples", ev.Samples)},
 		{Key: "sliced_w2", Title: "sliced Wasserstein-2", Format: "%.4f", Better: Lower, Value: ev.SlicedW2, Remark: fmt.Sprintf("%d samples", ev.Samples)},

@@ -31,6 +31,7 @@ type Monitor struct {
 	blendDraws *model.BlendDraws // see [Monitor.checkBlend]
 	solver     *contexts.Solver  // of a conditional model
 	ranking    *contexts.Ranking
+	loss       *engine.FixedLoss // of a field
 	// encoded keeps source.Encoded() for the generalisation gap: the noise of its rows takes longer to draw than their energies to compute.
 	source, encoded *model.Model
 	warned          bool     // a warning about overfitting was given
@@ -48,11 +49,20 @@ func (m *Monitor) Close() {
 	if m.draws != nil {
 		m.draws.programs.Close()
 	}
+	if m.loss != nil {
+		m.loss.Close()
+	}
 }
 
 // Measure computes the metrics of held-out rows that are due at the learner's step.
 func (m *Monitor) Measure(ctx context.Context, of *model.Model, b *backend.Backend, l engine.Learner) (out runlog.Judgement, err error) {
 	due := progress.DueAt(of.Config, l.Step(), of.Steps)
+	if model.IsValidatedByLoss(of) {
+		if due.Likelihood {
+			out.Values, err = m.measureLoss(ctx, New(of), b, l)
+		}
+		return out, err
+	}
 	if due.Likelihood {
 		if out.Values, err = m.likelihood(ctx, New(of).onValidationRows(), b, l); err != nil {
 			err = fmt.Errorf("no likelihood of them: %w", err)
@@ -270,7 +280,7 @@ func (e Evaluator) CheckPatience() error {
 		return nil
 	case e.validationRows().N() == 0:
 		return fmt.Errorf("train.patience: %d, but no rows are held out for validation, use data.test_fraction or data.validation_fraction above 0", n)
-	case e.recipe().whyNoLikelihood() != "":
+	case !model.IsValidatedByLoss(e.Model) && e.recipe().whyNoLikelihood() != "":
 		return fmt.Errorf("train.patience: %d, but what loss.kind: %s teaches has no likelihood, want 0", n, e.Config.Loss.Kind)
 	}
 	return nil

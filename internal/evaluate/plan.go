@@ -40,7 +40,11 @@ func (e Evaluator) PlannedJob(ctx context.Context) (*plan.Job, error) {
 		later := float64(job.Steps-job.MatchingSteps) * (job.TimedGradients + job.LearningGradients)
 		job.TrainingGradients = e.trainingGradients(job.MatchingSteps) + later
 	}
-	if rows := e.validationRows().N(); c.Evaluate.Every > 0 && rows > 0 && e.recipe().whyNoLikelihood() == "" {
+	switch rows := e.validationRows().N(); {
+	case c.Evaluate.Every == 0 || rows == 0:
+	case model.IsValidatedByLoss(e.Model):
+		job.CheckGradients = float64(e.Steps/c.Evaluate.Every) * energyGradients * float64(model.CountHeldOutBatches(e.Model)*c.Train.Batch)
+	case e.recipe().whyNoLikelihood() == "":
 		job.CheckGradients = float64(e.Steps/c.Evaluate.Every) * (energyGradients*float64(rows) + e.recipe().checkGradients(rows))
 	}
 	job.Stages = e.recipe().plannedStages(ctx)

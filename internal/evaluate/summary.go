@@ -106,6 +106,9 @@ func Problems(ev *Evaluation) string {
 	if ev.PoorFit {
 		parts = append(parts, "The model fits the data poorly.")
 	}
+	if slices.Contains(ev.AdviceCodes, codeCopies) {
+		parts = append(parts, "The samples copy training rows.")
+	}
 	if ev.Overfitted {
 		parts = append(parts, "The model overfits.")
 	}

@@ -20,7 +20,8 @@ type facts struct {
 	onlyRate     bool       // only the model's file may be read, and only for the learning rate
 	rows, values int        // the training rows, and the values of a discrete site; 0 until the data have been read
 
-	startBase string // the model.base of the weights of a warm start; "" for none
+	startBase    string         // the model.base of the weights of a warm start; "" for none
+	startScaling *commonScaling // of their rows, zero if it differs between the numbers of a row; nil without such weights
 
 	// What a Go program brings in place of files.
 	ownNetwork bool
@@ -63,16 +64,19 @@ type layer struct {
 // layers returns those of a recipe: first come before the kinds and sizes of [Config.fillStructure], and later may follow these.
 func (r recipe) layers() (first, later []layer) {
 	conditional := layer{"default of conditional models", (*Config).fillContext}
+	const ofFields = "default of fields"
+	field, training := layer{ofFields, (*Config).fillField}, layer{ofFields, (*Config).fillFieldTraining}
 	later = []layer{{"default on a mixture", (*Config).fillMixture}, {"default of early stopping", (*Config).fillFrequentChecks}}
 	switch r {
 	case plainRecipe:
 		const name = "default of plain energies"
-		first = []layer{{name, (*Config).fillPlainModel}}
-		later = slices.Insert(later, 0, layer{name, (*Config).fillPlainTraining})
+		first = []layer{{name, (*Config).fillPlainModel}, field}
+		later = slices.Insert(later, 0, layer{name, (*Config).fillPlainTraining}, training)
 	case tableRecipe:
 		first = []layer{{"default of tables", (*Config).fillCorrection}}
 	case conditionalRecipe:
-		first = []layer{conditional}
+		first = []layer{conditional, field}
+		later = slices.Insert(later, 0, training)
 	case pottsRecipe:
 		first = []layer{{"default of alignments", (*Config).fillFamily}}
 	case shortRunRecipe:

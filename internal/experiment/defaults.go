@@ -182,7 +182,7 @@ func (c *Config) fillRequired() {
 	fill(c, "backend.chains", &c.Backend.Chains, backend.DefaultConfig().Chains)
 }
 
-// fillFlow gives the sampler the path and the prediction that the field is trained with.
+// fillFlow gives the sampler the path, the prediction and the time that the field is trained with.
 func (c *Config) fillFlow() {
 	s := &c.Sampler
 	if c.Loss.Interpolant.Kind != "" {
@@ -194,6 +194,9 @@ func (c *Config) fillFlow() {
 	if negated, timed := c.negated(); negated {
 		fill(c, "sampler.negate_velocity", &s.NegateVelocity, new(true))
 		fill(c, "sampler.time_invariant", &s.TimeInvariant, new(!timed))
+	}
+	if value(c.Loss.CTMultiplier) > 0 && s.WithDefaults().Duration != nil {
+		fill(c, "sampler.duration", &s.Duration, new(impliedDuration(c.Loss)))
 	}
 }
 
@@ -258,7 +261,7 @@ func (c *Config) UsualRate() schedules.Config {
 		return c.familyRates()
 	case c.likeTorchEBM() || c.Optimizer.Kind == "sgd":
 		return schedules.Constant(1e-3)
-	case !c.hasTunedChains() && !c.hasDomain() && !c.followsPlainRecipe() && !c.CheckRecipe().IsPlain:
+	case !c.hasTunedChains() && !c.hasDomain() && !c.followsPlainRecipe() && !c.CheckRecipe().IsPlain && !c.followsFieldRecipe():
 	case c.numWeights() > 0:
 		start = rateOfWeights(c.numWeights()) * pick(c.classifyPhysical() == manyBodies, systemRateFactor, c.chooseRateFactor())
 	case c.Model.Kind == "mlp" || c.Model.Kind == "mixture":

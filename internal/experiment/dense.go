@@ -86,19 +86,28 @@ func (c *Config) describeLostRecipe() string {
 }
 
 // fillDense gives a dense network the prior, the search for spurious minima, and SOAP with its larger batch. Without the first it
-// would overfit with SOAP, and without the second it would dig such minima faster. A decay without a kind is that of Adam, as for every
-// other model.
+// would overfit with SOAP, and without the second it would dig such minima faster.
 func (c *Config) fillDense() {
-	o := &c.Optimizer
 	fill(c, "train.score_prior", &c.Train.ScorePrior, min(maxScorePrior, twoDigits(c.countWeightsPerRow()/2)))
 	fill(c, "train.search_points", &c.Train.SearchPoints, regularise.UsualSearchPoints)
-	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0, "soap", "adam"))
-	fill(c, "optimizer.weight_decay", &o.WeightDecay, 0)
-	hasOneRowPerChain := c.Train.Epochs > 0 || c.countTermsOfNegatives() > 0 || c.startsAtData() // A number of epochs keeps its steps.
-	c.fillBatch(pick(hasOneRowPerChain, 1, rowsPerChain) * usualBatch)
+	c.fillSOAP()
 	if c.Train.Batch > 0 && !c.startsAtData() {
 		c.fillChains(countChainsOfBatch(c.Train.Batch))
 	}
+}
+
+// fillSOAP sets the optimizer and its batch. A decay without a kind is that of Adam, as for every other model.
+func (c *Config) fillSOAP() {
+	o := &c.Optimizer
+	fill(c, "optimizer.kind", &o.Kind, pick(o.WeightDecay == 0, "soap", "adam"))
+	fill(c, "optimizer.weight_decay", &o.WeightDecay, 0)
+	keepsBatch := c.Train.Epochs > 0 || c.countTermsOfNegatives() > 0 || c.startsAtData() || !c.hasLargerSteps() // A number of epochs keeps its steps.
+	c.fillBatch(pick(keepsBatch, 1, rowsPerChain) * usualBatch)
+}
+
+// hasLargerSteps reports whether the run has the larger batch of the whole recipe by default, and with it fewer steps at a higher rate.
+func (c *Config) hasLargerSteps() bool {
+	return c.CheckRecipe().Level == WholeRecipe || c.followsFieldRecipe() && !c.takesFewRows()
 }
 
 // countChainsOfBatch returns the chains under the score prior: one for each row of a batch up to the usual number, then one for rowsPerChain.
@@ -110,12 +119,12 @@ func (c *Config) countWeightsPerRow() float64 {
 
 // chooseBudget returns the steps of a small training on real numbers.
 func (c *Config) chooseBudget() int {
-	return pick(c.CheckRecipe().Level == WholeRecipe, budgetWithPrior, budgetOfReals)
+	return pick(c.hasLargerSteps(), budgetWithPrior, pick(c.transport(), usualSteps, budgetOfReals))
 }
 
 // chooseRateFactor lets the rate grow with the square root of the larger batch under the score prior.
 func (c *Config) chooseRateFactor() float64 {
-	return pick(c.CheckRecipe().Level == WholeRecipe && c.countTermsOfNegatives() == 0, math.Sqrt(rowsPerChain), 1)
+	return pick(c.hasLargerSteps() && c.countTermsOfNegatives() == 0, math.Sqrt(rowsPerChain), 1)
 }
 
 // chooseBaseOfBlend returns the base of a dense network that is not the model by itself: the Student energy, whose model is a blend.

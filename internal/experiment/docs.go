@@ -140,7 +140,7 @@ func docs() map[string]keyDoc {
 		"train.score_prior":   {text: "strength of the prior that pulls the gradient of the energy towards that of the mixture of the rows, strongly where they nearly agree and weakly elsewhere; 0 = none", follows: "the weights and the rows", min: 0},
 		"train.search_points": {text: "points that descend the energy between the rows and the wall in every step; spurious minima that they find are raised; 0 = none", follows: "the network and model.base", min: 0},
 
-		"train.patience": {text: "stop after this many measurements (evaluate.every) without a better likelihood of held-out rows, and keep the best weights, which can be the initial ones; a likelihood with an unreliable log Z counts only with evaluate.check_scans; 0 = train to the end. A network with weight decay that adds less than 0.02 nats to a table's mixture is given up at the second measurement, from step 250 on, or at the first if it does harm, from step 125 on; in a conditional model from step 500 on. One that adds 0.05 nats and stays level goes on", min: 0},
+		"train.patience": {text: "stop after this many measurements (evaluate.every) without a better likelihood of held-out rows, or loss for a field, and keep the best weights, which can be the initial ones; a likelihood with an unreliable log Z counts only with evaluate.check_scans; 0 = train to the end. A network with weight decay that adds less than 0.02 nats to a table's mixture is given up at the second measurement, from step 250 on, or at the first if it does harm, from step 125 on; in a conditional model from step 500 on. One that adds 0.05 nats and stays level goes on", min: 0},
 
 		"averaging":          {text: "groups of chains that train in parallel, each with its own parameters, which are averaged regularly"},
 		"averaging.groups":   {text: "number of groups, each with tempering.chains ladders and train.batch rows in a step", min: 1},
@@ -157,7 +157,7 @@ func docs() map[string]keyDoc {
 		"evaluate.samples":     {text: "model samples for MMD, sliced Wasserstein distance and mode coverage", min: 2},
 		"evaluate.scans":       {text: "scans of new chains before their states count as samples; a ladder adapts during these; for a short-run model, 200 means at most the mean age of the chains in its training", min: 1},
 		"evaluate.measure":     {text: "scans of a ladder that measure log Z, for the likelihood in any dimension, or up to four times as many if that makes it reliable; for bits and categories there are 8 ladders, which make up to 48 times as many; 0 = no log Z unless samples need a ladder", min: 0},
-		"evaluate.every":       {text: "training steps between two measurements of the test likelihood; 0 = none during the training", min: 0},
+		"evaluate.every":       {text: "training steps between two measurements of the test likelihood, or of the held-out loss of a field; 0 = none during the training", min: 0},
 		"evaluate.check_scans": {text: "scans that adapt a ladder, and as many that measure log Z, for a likelihood during the training, which train.patience then takes even if it is in doubt; 0 = scans and measure", follows: "train.patience", min: 0},
 		"evaluate.projections": {text: "directions of the sliced Wasserstein distance", min: 1},
 		"evaluate.ladders":     {text: "ladders of the checks, the evaluation and samplings; 0 = tempering.chains", min: 0},

@@ -31,6 +31,13 @@ func (c *Config) fillEarlyStopping(patience, every int, share float64) {
 	}
 }
 
+// fillCheckScans sets the length of the ladders of a check, unless that measures the loss.
+func (c *Config) fillCheckScans(n int) {
+	if !c.Model.IsField() && !c.transport() {
+		fill(c, "evaluate.check_scans", &c.Evaluate.CheckScans, n)
+	}
+}
+
 // stepsBetween returns the steps between a number of checks of held-out rows, or ofEpochs if the length is in epochs.
 func (c *Config) stepsBetween(checks, ofEpochs int) int {
 	return pick(c.Train.Steps > 0, max(minSteps, c.Train.Steps/checks), ofEpochs)
@@ -72,7 +79,7 @@ func (c *Config) fillFrequentChecks() {
 		// On the usual wide base, a network memorises few rows before it has learnt their spread.
 		scaleOfFewRows = 1.25
 	)
-	if c.Data.Path == "" || c.discrete() || c.ownUnits() || c.Model.IsField() || c.hasContext() && !c.Data.HasLabelContext() {
+	if c.Data.Path == "" || c.discrete() || c.ownUnits() || c.hasContext() && !c.Data.HasLabelContext() {
 		return
 	}
 	if rows := c.countFewClassRows(); rows > 0 {
@@ -85,7 +92,7 @@ func (c *Config) fillFrequentChecks() {
 	}
 	c.fillEarlyStopping(patienceOfChecks, c.stepsBetween(frequentChecks, checksOfEpochs), heldOut)
 	if c.Train.Patience > 0 {
-		fill(c, "evaluate.check_scans", &c.Evaluate.CheckScans, usualCheckScans)
+		c.fillCheckScans(usualCheckScans)
 	}
 }
 

@@ -53,11 +53,12 @@ type dataSize struct {
 
 	values      int // of a site of discrete data
 	rows, dim   int
-	low, high   float64      // of the numbers; only under loss.kind: short_run
-	radius      float64      // of their flat base
-	heavyTails  bool         // see [flat.Base.HasHeavyTails]
-	image       []int        // channels, height, width; nil if the rows are not images
-	photographs *photographs // nil for other images
+	low, high   float64       // of the numbers; only under loss.kind: short_run
+	radius      float64       // of their flat base
+	heavyTails  bool          // see [flat.Base.HasHeavyTails]
+	image       []int         // channels, height, width; nil if the rows are not images
+	photographs *photographs  // nil for other images
+	pixels      commonScaling // of images, see [measurePixels]
 
 	subspace         *domain.Domain // of the rows; nil if they have full rank
 	hasExactSubspace bool           // the rows leave it only by their rounding
@@ -144,7 +145,7 @@ func (c *Config) readSize(data datasets.Config, needsRange bool, ofPotential *do
 	if isImage {
 		size.image = []int{depth, height, width}
 		if d.N() > 0 && !d.Space.Discrete() {
-			size.photographs = photographsOf(d, size.image, nil)
+			size.photographs, size.pixels = photographsOf(d, size.image, nil), measurePixels(d)
 			if maps := imagefit.FitChannels(d, c.Data.Dequantise == "uniform"); maps != nil {
 				size.needsMaps, size.mappedPhotographs = true, photographsOf(d, size.image, maps)
 			}
@@ -240,6 +241,9 @@ func (c *Config) foundCategories() []string {
 
 // numWeights returns the number of parameters of the user's network, or of one that plain.go trains on real numbers; 0 for others, and if it is not known.
 func (c *Config) numWeights() int {
+	if c.transport() {
+		return c.countFieldWeights()
+	}
 	if !c.hasOwnNetwork() && c.followsPlainRecipe() && !c.discrete() && c.sizeOf(c.Data).dim > 0 {
 		return probed(c, c.sizeOf(c.Data), func(e models.Energy) (int, error) { return models.NumParams(e), nil }, "weights")
 	}

@@ -134,7 +134,7 @@ func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 				{"optimizer.lr", "0.3", nil},
 				{"optimizer.ema", "0.9", nil},
 				{"optimizer.clip_norm", "5", nil},
-				{"optimizer.weight_decay", "0.001", pick(value(base.Train.Whiten), []string{"optimizer.kind", "optimizer.beta2"}, nil)},
+				{"optimizer.weight_decay", "0.001", pick(value(base.Train.Whiten) || base.transport(), []string{"optimizer.kind", "optimizer.beta2"}, nil)},
 				{"averaging.groups", "2", append(scans, "averaging.every", "averaging.outer", "averaging.format", "train.correct_shares")},
 				{"evaluate.samples", "64", nil},
 				{"evaluate.figures", "false", nil},

@@ -89,6 +89,9 @@ func (w *writer) config(c *Config) error {
 			if unread.why(join(key, sub)) != "" {
 				continue // the key would be refused if it were set
 			}
+			if join(key, sub) == "evaluate.every" && c.Model.IsField() && value.IsZero() && w.explained == nil {
+				continue // the fields of earlier versions lack it
+			}
 			if err := w.line("  ", join(key, sub), sub, value); err != nil {
 				return err
 			}

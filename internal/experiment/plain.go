@@ -47,6 +47,7 @@ const (
 	checksOfBudget   = 12
 	patienceOfBudget = 7
 	passesPerCheck   = 8
+	checksOfShort    = 4
 	// checkScans are made to adapt the ladder of a check, and again to measure its log Z.
 	checkScans = 32
 	// plainBudget bounds an evaluation in which all ladders take as long as they may. Most end far sooner.
@@ -144,12 +145,16 @@ func (c *Config) fillScaling() {
 	if !c.hasDefault(key) || c.facts.ownRows != nil || c.facts.ownLoop || c.classifyNetwork() != denseNetwork {
 		return
 	}
-	inUnits := []string{"loss.data_noise", "loss.sigma", "loss.sigma_max", "loss.terms", "model.periodic", "sampler.box", "sampler.clamp", "buffer.point"}
-	usesUnits := value(c.Data.Subtract) != 0 || slices.ContainsFunc(inUnits, func(key string) bool { return !c.field(key).IsZero() })
-	if s := c.sizeOf(c.Data); !usesUnits && s.offset.Exceeds(whiten.MaxLayerOffset) && c.networkHasOtherUnits(s) {
+	if s := c.sizeOf(c.Data); !c.hasKeysInUnits() && s.offset.Exceeds(whiten.MaxLayerOffset) && c.networkHasOtherUnits(s) {
 		c.Data.Standardise = new(true)
 		c.defaults[key] = decision{layer: c.layer}
 	}
+}
+
+// hasKeysInUnits reports whether a key is in the units of the rows as the network gets them.
+func (c *Config) hasKeysInUnits() bool {
+	inUnits := []string{"loss.data_noise", "loss.sigma", "loss.sigma_max", "loss.terms", "model.periodic", "sampler.box", "sampler.clamp", "buffer.point"}
+	return value(c.Data.Subtract) != 0 || slices.ContainsFunc(inUnits, func(key string) bool { return !c.field(key).IsZero() })
 }
 
 // fillBase sets the subspace, the base with its width, and the whitening.
@@ -245,7 +250,7 @@ func (c *Config) fillReference() {
 
 // usualLength is the default of train.steps for data in a file.
 func (c *Config) usualLength() int {
-	if !c.followsPlainRecipe() || c.sizeOf(c.Data).rows == 0 { // Nothing would validate a longer training on rows that are not known.
+	if !c.followsPlainRecipe() && !c.followsFieldRecipe() || c.sizeOf(c.Data).rows == 0 { // Nothing would validate a longer training on rows that are not known.
 		return usualSteps
 	}
 	if c.discrete() {
@@ -253,7 +258,7 @@ func (c *Config) usualLength() int {
 	}
 	rows, weights := c.sizeOf(c.Data).countEffectiveRows(), c.numWeights()
 	// With more weights than rows, a network under the prior memorises them sooner than the checks notice.
-	if excess := c.countWeightsPerRow() / usefulWeightsPerRow; c.CheckRecipe().Level == WholeRecipe && excess > 1 {
+	if excess := c.countWeightsPerRow() / usefulWeightsPerRow; c.hasLargerSteps() && excess > 1 {
 		longest := growLength(budgetWithPrior, rows, int(usefulWeightsPerRow*float64(rows)))
 		return max(shortestBudget, int(twoDigits(float64(longest)/math.Sqrt(excess))))
 	}
@@ -281,7 +286,7 @@ func (c *Config) fillPlainTraining() {
 func (c *Config) chooseEMA() float64 {
 	onTemperatures := c.Loss.Negatives() == losses.NegativesTempered && !c.likeTorchEBM() && !c.onNoise() && c.Tempering.Path != tempering.PathTrajectory
 	isSimilar := onTemperatures && c.Model.FromFile() && (c.Model.Base == gaussianBase || c.Model.Base == flatBase)
-	return pick((c.followsPlainRecipe() && !c.ownUnits() || isSimilar) && c.Optimizer.Kind != "sgd", ownNetworkEMA, 0)
+	return pick((c.followsPlainRecipe() && !c.ownUnits() || isSimilar || c.followsFieldRecipe()) && c.Optimizer.Kind != "sgd", ownNetworkEMA, 0)
 }
 
 // fillScans lets the number of chain steps in a step follow the lag of the chains, where that is measured.
@@ -314,11 +319,14 @@ func (c *Config) fillValidation(s dataSize) {
 		c.limitingRows = s.countEffectiveRows()
 	}
 	batch := pick(c.Train.Batch > 0, c.Train.Batch, s.rows)
-	if c.CheckRecipe().Level == WholeRecipe { // Its larger batch makes the gradient more precise, but the steps no longer.
+	if c.hasLargerSteps() { // Its larger batch makes the gradient more precise, but the steps no longer.
 		batch = countChainsOfBatch(batch)
 	}
 	ofPasses := max(minStepsPerCheck, passesPerCheck*s.countEffectiveRows()/batch)
 	every := min(max(c.Train.Steps, c.shrinkLength(c.usualLength()))/checksOfBudget, (ofPasses/roundedTo+1)*roundedTo)
+	if c.transport() { // A check of the loss is cheap, so a short training has several too.
+		every = min(every, max(roundedTo, c.stepsBetween(checksOfShort, every)))
+	}
 	patience := patienceOfBudget
 	if asked := c.Evaluate.Every; asked > 0 { // More frequent checks must not end the training sooner.
 		patience = max(patience, patience*every/asked)
@@ -327,7 +335,7 @@ func (c *Config) fillValidation(s dataSize) {
 	if c.Train.Patience > 0 {
 		fill(c, "train.keep_latest", &c.Train.KeepLatest, true)
 		fill(c, "train.all_steps", &c.Train.AllSteps, c.hasGivenLength() && c.hasDefault("train.patience") || isStructured && c.Train.Patience == patience)
-		fill(c, "evaluate.check_scans", &c.Evaluate.CheckScans, checkScans)
+		c.fillCheckScans(checkScans)
 	}
 }
 

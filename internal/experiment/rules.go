@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"slices"
@@ -73,7 +74,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"tempering.betas tempering.schedule tempering.exchange", c.Tempering.Rungs == 1, oneRung},
 		{"tempering.reference", c.Tempering.Rungs == 1 && !recipe.IsPlain, oneRung},
 		{"tempering.adapt_every", c.Tempering.Rungs == 1 && sampler.AcceptTarget == nil, oneRung},
-		{"evaluate.measure evaluate.every evaluate.check_scans evaluate.budget", c.Model.IsField(), "not read by a vector field, which has no density: leave the key out"},
+		{"evaluate.measure evaluate.check_scans evaluate.budget", c.Model.IsField(), "not read by a vector field, which has no density: leave the key out"},
 		{"evaluate.ladders", !c.tempered() && !recipe.IsPlain || c.onNoise() || c.hasContext() || c.ownUnits() || c.Data.Aligned(), "needs a plain energy with a ladder of temperatures: use tempering.chains"},
 		{"evaluate.scans", sampler.IsFlow() && !c.followsGradient() || sampler.Settles(), "not read by sampler.kind: " + sampler.Kind + ", which makes each sample by a separate run: leave out scans"},
 	} {
@@ -111,7 +112,7 @@ func (c *Config) validateFit() (errs clashes) {
 	if c.Loss.Validate() == nil {
 		needsField, needsEnergy := false, c.Loss.Chains()
 		if !c.Loss.Chains() {
-			if loss, err := c.Loss.Over(1).Build(); err == nil {
+			if loss, err := LossOfNetwork(c).Over(1).Build(); err == nil {
 				needs := loss.Needs(1, 1)
 				needsField, needsEnergy = needs.Field || needs.Hidden, needs.Energy
 				if l, ok := loss.(losses.Coupled); ok {
@@ -119,7 +120,9 @@ func (c *Config) validateFit() (errs clashes) {
 				}
 			}
 		}
-		_ = errs.when(needsField && !field, "model.kind: %s is an energy, and loss.kind: %s learns a vector field: want one of %s, with energy: none", c.Model.Kind, loss, strings.Join(fieldKinds(), ", ")) ||
+		isOtherEnergy := cmp.Or(LossOfNetwork(c).EnergyType, "none") != "none" && slices.Contains(models.FieldEnergies(), c.Model.Energy)
+		_ = errs.when(isOtherEnergy, "model.energy: %s, and loss.energy_type: %s: want the same, or leave one of the two out", c.Model.Energy, c.Loss.EnergyType) ||
+			errs.when(needsField && !field, "model.kind: %s is an energy, and loss.kind: %s learns a vector field: want one of %s, with energy: none", c.Model.Kind, loss, strings.Join(fieldKinds(), ", ")) ||
 			errs.when(!field && c.conditional() && !c.Model.FromFile() && !c.Model.TakesNoise(), "model.num_classes: %d, and an energy (model.energy: %s) knows no labels: want 0, or model.energy: none", value(c.Model.NumClasses), c.Model.Energy) ||
 			errs.when(needsEnergy && field, "model.kind: %s is a vector field, and loss.kind: %s learns an energy: use model.energy: dot, or model.kind: mlp", c.Model.Kind, loss)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
@@ -19,7 +20,9 @@ import (
 const energyMatching = "energy_matching"
 
 // followsGradient reports whether the loss trains −∇E to carry noise to data, so that a flow can sample the energy.
-func (c *Config) followsGradient() bool { return c.Loss.Kind == energyMatching && !c.Model.IsField() }
+func (c *Config) followsGradient() bool {
+	return (c.Loss.Kind == energyMatching || c.Loss.Teaches() == losses.Descent) && !c.Model.IsField()
+}
 
 // flowsByDefault reports whether such an energy is sampled by its flow. Keys of chains or of a ladder ask for chains instead.
 func (c *Config) flowsByDefault() bool {

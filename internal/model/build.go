@@ -81,6 +81,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		cfg = cfg.ForOwnEnergy(models.NumParams(network))
 		cfg = onBaseOf(given, cfg).ForPlainEnergyOn(network.(models.Energy), o.Data)
 	}
+	cfg = experiment.ForOwnField(cfg, network, o.Data)
 	r := rowReader{facts: facts}
 	if err := r.read(cfg, o, given, rows); err != nil {
 		return nil, err

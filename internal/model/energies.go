@@ -27,10 +27,11 @@ func energiesAt(ctx context.Context, b *backend.Backend, compiled *engine.Progra
 }
 
 // EnergiesAt evaluates the energy of the learner's model at points x [n·dim] in the units of the data. The error is
-// [engine.ErrNoEnergy] for a model that is a vector field. Outside of the model's bounds and subspace the energy rises steeply.
+// [engine.ErrNoEnergy] for a field without an [EnergyOfField]. Outside of the model's bounds and subspace the energy rises steeply.
 // compiled may be nil; otherwise it keeps the programs for repeated calls, and must only be used with this learner.
 func (m *Model) EnergiesAt(ctx context.Context, b *backend.Backend, compiled *engine.Programs, l engine.Learner, x []float64, scores bool) (*sampling.PointEnergies, error) {
-	if m.Field() != nil {
+	delivered := EnergyOfField(m)
+	if m.Field() != nil && delivered == nil {
 		return nil, engine.ErrNoEnergy
 	}
 	if err := m.checkBeta(); err != nil {
@@ -45,9 +46,10 @@ func (m *Model) EnergiesAt(ctx context.Context, b *backend.Backend, compiled *en
 	}
 	encoding := m.recipe().encoding()
 	states, logDets := encoding.encodePoints(x)
-	delivered, err := m.tails().deliverEnergy(theta)
-	if err != nil {
-		return nil, err
+	if delivered == nil {
+		if delivered, err = m.tails().deliverEnergy(theta); err != nil {
+			return nil, err
+		}
 	}
 	out, err := energiesAt(ctx, b, compiled, delivered, theta, states, scores)
 	if err != nil {

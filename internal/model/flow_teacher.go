@@ -2,7 +2,6 @@ package model
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/terms"
@@ -10,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 // addTeacher reads the teacher of the coupling reflow, if the experiment has one. It is the experiment's own network with other weights,
@@ -26,7 +26,7 @@ func (m *Model) addTeacher() error {
 	case m.Classes > 0 || m.data.Loss.Needs(cfg.Train.Batch, m.Data.Dim).Labels:
 		return advice.Keyf("loss.coupling", "reflow makes new rows, whose labels are unknown: use a model and a loss without labels, or another coupling")
 	}
-	theta, err := m.teacherWeights(coupling.Teacher)
+	theta, scaling, err := m.teacherWeights(coupling.Teacher)
 	if err != nil {
 		return advice.Keyf("loss.coupling.teacher", "%w", err)
 	}
@@ -35,32 +35,36 @@ func (m *Model) addTeacher() error {
 	if err != nil {
 		return advice.Keyf("loss.coupling", "%w", err)
 	}
-	m.teacher = &terms.Teacher{Field: m.Field(), Theta: theta, Flow: flow, Batch: cfg.Train.Batch}
+	m.teacher = &terms.Teacher{Field: followedField(m), Theta: theta, Flow: flow, Batch: cfg.Train.Batch}
+	if own := m.Constants().Data; scaling != nil && !sameScaling(*scaling, own) {
+		m.teacher.Rescale = func(ends []float64) []float64 { return own.Scaled(scaling.Raw(ends)) }
+	}
 	return nil
 }
 
-// teacherWeights returns the weights in a file, in the flat order of the network's parameters.
-func (m *Model) teacherWeights(path string) ([]float32, error) {
+// teacherWeights returns the weights in a file, in the flat order of the network's parameters, and the scaling of their rows if
+// the file has it.
+func (m *Model) teacherWeights(path string) ([]float32, *datasets.Affine, error) {
 	content, err := m.Config.ReadFile(path)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	tensors, metadata, err := checkpoint.DecodeSafetensors(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
-		return nil, fmt.Errorf("%w; want the folder of a run, or its params.safetensors", err)
+		return nil, nil, fmt.Errorf("%w; want the folder of a run, or its params.safetensors", err)
 	}
 	tensors, constants, err := TakeConstants(tensors, metadata)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	theta, _, err := checkpoint.FitParams(m.Network, tensors)
 	if err != nil {
-		return nil, fmt.Errorf("want weights of this experiment's model: %w", err)
+		return nil, nil, fmt.Errorf("want weights of this experiment's model: %w", err)
 	}
-	if constants != nil && constants.Differs(m.Constants()) != "" {
-		return nil, errors.New("its samples are scaled differently from the rows of this training: use the teacher's data section and seed")
+	if constants == nil {
+		return theta, nil, nil
 	}
-	return theta, nil
+	return theta, &constants.Data, nil
 }
 
 // dataConfig returns the configuration of a training without chains on a backend.

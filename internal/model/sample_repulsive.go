@@ -6,7 +6,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // SampleRepulsive draws states that push each other apart, as sampler.repulsion says: the ends of o.Samples chains that run together, without
@@ -24,8 +23,8 @@ func (sm Sampler) sampleRepulsive(ctx context.Context, b *backend.Backend, w Sna
 	}
 	run := sm.separateRuns(nil, w, o)
 	run.Sampler = m.Config.Sampler
-	if field := m.Field(); field != nil {
-		run.Network = models.NewImplicitEqM(field)
+	if m.Field() != nil {
+		run.Network = descendedEnergy(m)
 	} else {
 		run.Network, run.StartFrom = m.chains.Spec.Energy(), &m.Gaussian
 	}

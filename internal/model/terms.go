@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/terms"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
@@ -40,7 +41,7 @@ func (m *Model) addTerms() error {
 func (m *Model) sumOfTerms(loss losses.Loss) (sum *terms.Sum, err error) {
 	cfg := m.Config
 	if loss == nil {
-		if loss, err = cfg.Loss.Build(); err != nil {
+		if loss, err = experiment.LossOfNetwork(cfg).Build(); err != nil {
 			return nil, err
 		}
 	}

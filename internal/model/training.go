@@ -111,7 +111,7 @@ func (m *Model) buildData(loss losses.Loss) (err error) {
 	cfg := m.Config
 	isWhitened := loss == nil && cfg.WhitensLoss() // Its frame has the temperature.
 	if loss == nil {
-		if loss, err = cfg.Loss.Build(); err != nil {
+		if loss, err = experiment.LossOfNetwork(cfg).Build(); err != nil {
 			return err
 		}
 	}

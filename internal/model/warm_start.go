@@ -129,7 +129,7 @@ func OnBaseOfWarmStart(cfg *experiment.Config) *experiment.Config {
 	return onBaseOf(earlierWeights(cfg, "").constants, chosen)
 }
 
-// onBaseOf returns the experiment with the default base of stored constants, which may be nil.
+// onBaseOf returns the experiment with the default base and scaling of stored constants, which may be nil.
 func onBaseOf(stored *Constants, cfg *experiment.Config) *experiment.Config {
 	if stored == nil || cfg.Train.WarmBase == refitBase {
 		return cfg
@@ -138,7 +138,7 @@ func onBaseOf(stored *Constants, cfg *experiment.Config) *experiment.Config {
 	if stored.Mixture != nil && stored.ellipsoid == nil { // The mixture of a table is no default of plain energies.
 		return cfg
 	}
-	return cfg.ForWarmStart(base)
+	return experiment.WithScalingOfStart(cfg.ForWarmStart(base), stored.Data)
 }
 
 // likeEarlierConditional returns the experiment with the base and the squares of an earlier conditional model in place of auto.

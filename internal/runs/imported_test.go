@@ -28,7 +28,7 @@ func TestFieldsOfPyTorchLearnTheMeanWay(t *testing.T) {
 	text := `
 name: shift
 seed: 5
-data: {dataset: csv, path: ` + data + `, header: false, test_fraction: 0}
+data: {dataset: csv, path: ` + data + `, header: false, test_fraction: 0, standardise: false}
 model: {kind: onnx, path: ` + filepath.Join(testutil.Root(), "pkg", "models", "testdata", "python", "Shift.onnx") + `, frozen: [a]}
 loss: {kind: flow_matching}
 optimizer: {kind: adam, lr: {kind: cosine, start: 0.1, end: 0.001}}

@@ -123,7 +123,11 @@ func (r *run) loadFinalWeights() error {
 		if _, err := model.PutWeights(r.folder.stepFile(bestFolder, best), cut, r.parts.Network); err != nil {
 			return fmt.Errorf("train.patience: %w", err)
 		}
-		r.note(runlog.Note{Code: "best_weights", Step: best, Text: fmt.Sprintf("the weights of step %d are kept: the likelihood of held-out rows was best there, with an NLL of %.4g", best, -likelihood)})
+		text := "the weights of step %d are kept: the likelihood of held-out rows was best there, with an NLL of %.4g"
+		if model.IsValidatedByLoss(r.parts) {
+			text = "the weights of step %d are kept: the loss of held-out rows was %.4g there, and higher later"
+		}
+		r.note(runlog.Note{Code: "best_weights", Step: best, Text: fmt.Sprintf(text, best, -likelihood)})
 	}
 	if !replicated {
 		return r.trainer.Restore(cut)

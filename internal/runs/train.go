@@ -395,7 +395,7 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 	cfg := r.parts.Config
 	var status display.Status
 	for i := range before {
-		if evaluate.HasNLL(before[i]) {
+		if evaluate.IsCheck(before[i]) {
 			status.Validation = &before[i]
 		}
 	}
@@ -452,7 +452,7 @@ func (r *run) begin(before []runlog.Record, spent float64) {
 			}
 			r.showRecord(rec)
 			r.opts.Events.Metrics(rec)
-			if evaluate.HasNLL(rec) {
+			if evaluate.IsCheck(rec) {
 				status.Validation = &rec
 				if rec.Step >= first { // Before a step there is no pace to show.
 					r.show.Update(rec.Step, status)

@@ -42,6 +42,7 @@ type earlyStop struct {
 	skipsStart  bool  // the loss has terms, of which the first weights have learnt nothing
 	start       check // the first one
 	onNoise     bool  // the rungs are noise levels
+	byLoss      bool  // the checks have [evaluate.LossKey], which stands for the NLL
 
 	countsRefusals bool // all checks have [evaluate.CheckConvergedKey], so that a run of an earlier version keeps its length
 	refusals       int  // checks in a row whose weights were not kept
@@ -78,6 +79,9 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		return false
 	}
 	nll, quoted := rec.Number(evaluate.NLLKey)
+	if loss, isLoss := rec.Number(evaluate.LossKey); isLoss {
+		nll, quoted, p.byLoss = loss, true, true
+	}
 	inDoubt, doubted := rec.Number(evaluate.NLLInDoubtKey)
 	if _, failed := rec.Number(failedCheckKey); !quoted && !doubted && !failed {
 		return false
@@ -146,6 +150,14 @@ func harmful(rec runlog.Record) bool {
 	gain, ok := rec.Number(evaluate.GainKey)
 	stdErr, _ := rec.Number(evaluate.GainStdErrKey)
 	return ok && gain < -2*stdErr
+}
+
+// nameFigure returns what the checks measure of held-out rows.
+func (p *earlyStop) nameFigure() string {
+	if p.byLoss {
+		return "loss"
+	}
+	return "likelihood"
 }
 
 // over reports whether it is time to stop.

@@ -36,6 +36,9 @@ func (c check) lossByChance(reference check) float64 {
 // minChange is the smallest change of a likelihood that counts, in nats, even if log Z is exact.
 const minChange = 0.002
 
+// toleratedLossShare is the share by which a held-out loss may exceed the lowest one without a sign of overfitting.
+const toleratedLossShare = 0.005
+
 // minHarm is the loss against its start, in nats, from which a network on a mixture is not kept.
 const minHarm = 0.01
 
@@ -68,6 +71,9 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 	noise := max(math.Hypot(now.stdErr, p.reference.stdErr), minChange)
 	loss, widened := now.nll-p.reference.nll, now.gap-p.reference.gap
 	isGain := loss < -noise
+	if p.byLoss { // Samples gain much from steps that lower a field's loss very little.
+		noise, isGain = toleratedLossShare*math.Abs(p.reference.nll), loss < 0
+	}
 	if now.isUnconverged { // Its log Z may lack the wells around the training rows, whose depth is the gap.
 		isGain = loss+max(0, widened) < -noise
 		loss += max(0, widened-harmlessGap)

@@ -139,7 +139,7 @@ func (l *Loop) Seconds() float64 { return runclock.Since(l.began).Seconds() }
 func (l *Loop) Lasting() []progress.Trouble { return l.watch.Lasting() }
 
 // Best returns the step whose weights had the best likelihood of held-out rows, and this likelihood in nats per row, in the units of
-// the data. 0 is the start, or means that there is none, see [Loop.Judged].
+// the data, or minus the loss of a field. 0 is the start, or means that there is none, see [Loop.Judged].
 func (l *Loop) Best() (step int, logLikelihood float64) { return l.early.step, -l.early.shown }
 
 // KeptStep returns the step whose weights a training delivers if it ends at its latest record. That is the step of [Loop.Best], unless
@@ -168,7 +168,7 @@ func (l *Loop) Stopped() string {
 	if l.early.without < l.early.patience {
 		return messages.Stopped.With(fmt.Sprintf("the network adds less than %g nats to the likelihood of held-out rows", promisingGain))
 	}
-	return messages.Stopped.With(fmt.Sprintf("%d checks without a better likelihood of held-out rows than at step %d", l.early.patience, l.early.lastGain()))
+	return messages.Stopped.With(fmt.Sprintf("%d checks without a better %s of held-out rows than at step %d", l.early.patience, l.early.nameFigure(), l.early.lastGain()))
 }
 
 // prepareStep calls the hooks that come before a step.

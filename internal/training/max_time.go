@@ -127,7 +127,7 @@ func (l *Loop) beginCooldownIfDue() error {
 	switch {
 	case l.Config.Train.OnlyTimed() && l.early.over() && step >= stalledAfter*l.early.lastGain():
 		last = min(last, int(float64(step)/(1-cooldownShare))+1)
-		why = fmt.Sprintf("the likelihood of held-out rows has not improved since step %d", l.early.lastGain())
+		why = fmt.Sprintf("the %s of held-out rows has not improved since step %d", l.early.nameFigure(), l.early.lastGain())
 	case l.clock.worked.seconds >= (1-cooldownShare)*l.clock.limit && last < l.Steps:
 		why = fmt.Sprintf("%.0f %% of train.max_time are used", 100*l.clock.worked.seconds/l.clock.limit)
 	default:

@@ -36,6 +36,7 @@ var columnTable = append([]Column{
 	{Key: "energy_data", Title: "mean energy of the data", Unit: "nats", Panel: "mean energy", Name: "data", About: "Mean energy of the step's rows."},
 	{Key: "energy_model", Title: "mean energy of the model", Unit: "nats", Panel: "mean energy", Name: "model", Only: onlyRun, About: "Mean energy of the negatives: states of the model's own chains."},
 	{Key: "test_nll", Title: "held-out NLL", Unit: "nats", About: "Mean negative log-likelihood of the validation rows, or without them of the test rows, in the units of the data, every `evaluate.every` steps."},
+	{Key: "test_loss", Title: "held-out loss", About: "In place of `test_nll` for a field and for equilibrium matching: the loss of the same rows, with times, noise and pairs that are drawn once."},
 	{Key: "generalisation_gap", Title: "generalisation gap", Unit: "nats", About: "Mean energy of test rows less that of training rows: a model that overfits raises it."},
 	{Key: "grad_norm", Title: "norm of the gradient", About: "Before `optimizer.clip_norm`."},
 	{Key: "swap_accept", Title: "swap acceptance", Unit: "share", By: "pair", About: "Mean probability that two neighbouring rungs swap their states. A pair below 0.1 lets little through."},

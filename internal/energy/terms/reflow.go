@@ -24,6 +24,8 @@ type Teacher struct {
 	Theta []float32 // in the flat order of the field's parameters
 	Flow  samplers.Flow
 	Batch int // rows in every call
+	// Rescale converts its samples [n·dim] to the scaling of the student's rows; nil if they have it.
+	Rescale func(ends []float64) []float64
 
 	mu      sync.Mutex // batches are prepared by several goroutines, and a solver takes one call at a time
 	backend *backend.Backend
@@ -54,7 +56,11 @@ func (t *Teacher) transport(b *backend.Backend, x0 []float64) ([]float64, error)
 		return nil, err
 	}
 	defer backend.Release(ends)
-	return backend.ReadFloats(ends)
+	x1, err := backend.ReadFloats(ends)
+	if err != nil || t.Rescale == nil {
+		return x1, err
+	}
+	return t.Rescale(x1), nil
 }
 
 func (t *Teacher) compile(b *backend.Backend) (*integrators.Solver, error) {

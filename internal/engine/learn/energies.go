@@ -3,6 +3,7 @@ package learn
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/gomlx/compute/dtypes"
 	. "github.com/gomlx/gomlx/core/graph"
@@ -16,6 +17,15 @@ import (
 // Energies evaluates E/temperature at points x [n·dim], with the averaged parameters if the optimizer keeps them.
 func (d *Descent) Energies(x []float32, temperature float64) ([]float64, error) {
 	return d.energies(d.averaged(), x, temperature)
+}
+
+// LossUnder returns the program for the loss of a batch, [1], under parameters that need not be the descent's own.
+func (d *Descent) LossUnder(theta **tensors.Tensor, batch []programs.Input) programs.Program {
+	in := slices.Concat(programs.Theta(d.Network, programs.Kept("theta", theta)), d.base.Inputs(), batch)
+	return programs.New("loss", d.of, in, func(n programs.Nodes) []*Node {
+		n = atRows(n)
+		return []*Node{programs.Vector(d.Loss.Build(d.model(n.Weights(d.Network), n), d.batch(n)).Loss)}
+	})
 }
 
 // EnergiesUnder evaluates E at points x [n·dim] with other parameters.

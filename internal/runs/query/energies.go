@@ -163,11 +163,11 @@ func (m *Model) checkEnergy() error {
 
 // directEnergies evaluates the model at the points that are not unfit.
 func (m *Model) directEnergies(ctx context.Context, points *datasets.Dataset, gradients bool) (*evaluate.Scores, error) {
-	if err := m.checkEnergy(); err != nil {
+	if err := m.checkEnergy(); err != nil && model.EnergyOfField(m.run.Parts) == nil {
 		return nil, err
 	}
 	if m.run != nil {
-		if parts := m.run.Parts; parts.NoLaw {
+		if parts := m.run.Parts; parts.NoLaw || parts.Field() != nil {
 			fmt.Fprintf(m.Notes, "loss.kind: %s teaches an energy whose exp(-E) is no density\n", parts.Config.Loss.Kind)
 		}
 		return m.run.Score(ctx, points, gradients)

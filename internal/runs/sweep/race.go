@@ -24,7 +24,7 @@ const (
 
 // race compares trainings while they run, with the median stopping rule of Golovin et al. (2017), "Google Vizier": a training is stopped if
 // its best figure so far is worse than the median of the others at the same share of their steps. The figure is the test likelihood, or
-// without one the loss, if that measures the fit.
+// without one the loss, of held-out rows where these are checked, if that measures the fit.
 type race struct {
 	mu     sync.Mutex
 	tracks map[*Trial]map[string][]point // for each training run, the points by the key of the figure
@@ -57,7 +57,7 @@ func (r *race) add(t *Trial, rec runlog.Record) {
 		tracks = map[string][]point{}
 		r.tracks[t] = tracks
 	}
-	for _, key := range []string{nllKey, lossKey} {
+	for _, key := range []string{nllKey, evaluate.LossKey, lossKey} {
 		v, ok := t.readFigure(rec, key)
 		if !ok || math.IsNaN(v) {
 			continue
@@ -86,7 +86,9 @@ func (r *race) see(t *Trial, rec runlog.Record) string {
 		return ""
 	}
 	key, name := nllKey, "test NLL"
-	if _, fresh := t.readFigure(rec, nllKey); !fresh {
+	if _, isLoss := rec.Number(evaluate.LossKey); isLoss {
+		key, name = evaluate.LossKey, "held-out loss"
+	} else if _, fresh := t.readFigure(rec, nllKey); !fresh {
 		if t.Config.Loss.Chains() || t.Config.Evaluate.Every > 0 { // the loss of contrastive divergence does not measure the fit, or there will be a likelihood
 			return ""
 		}
@@ -97,7 +99,7 @@ func (r *race) see(t *Trial, rec runlog.Record) string {
 	mine := r.tracks[t][key]
 	var others []float64
 	for other, tracks := range r.tracks {
-		if other == t || key == lossKey && !sameLoss(other, t) {
+		if other == t || key != nllKey && !sameLoss(other, t) {
 			continue
 		}
 		if best, ok := at(tracks[key], share); ok {

@@ -151,7 +151,7 @@ func (p *Plan) train(ctx context.Context, t *Trial, o Options, race *race) (stat
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	if o.StopEarly {
-		if e := &t.Config.Evaluate; e.Every == 0 && !job.Resume && !t.Config.Model.IsField() { // a resumed run keeps its settings
+		if e := &t.Config.Evaluate; e.Every == 0 && !job.Resume { // a resumed run keeps its settings
 			e.Every = max(1, t.Steps/looks)
 			if t.Config.Train.OnlyTimed() {
 				e.Every = timedLookEvery

@@ -79,6 +79,7 @@ var Codes = []Kind{
 	{Code: "images_on_temperatures", Subject: Model, Result: Poorer, Meaning: "images on a ladder of temperatures", Rank: 5},
 	{Code: "far_mass", Subject: Model, Result: Corrected, Meaning: "mass far from all rows", Rank: 9, IsSymptom: true},
 	{Code: "overfitted", Subject: Model, Result: Poorer, Meaning: "test rows that are less likely than training rows", Rank: 10},
+	{Code: "copies", Subject: Model, Result: Poorer, Meaning: "samples of a field that copy training rows"},
 	{Code: "low_rate", Subject: Model, Result: Poorer, Meaning: "a lowered learning rate", Rank: 14, IsSymptom: true},
 	{Code: "samples_outside", Subject: Model, Result: Poorer, Meaning: "samples far outside of the data", IsSymptom: true},
 	{Code: "behind_baseline", Subject: Model, Result: Poorer, Meaning: "a likelihood behind that of a baseline", IsSymptom: true},

@@ -405,13 +405,14 @@ func statusParts(s Status) []string {
 	return parts
 }
 
-// likelihoodParts describes the held-out NLL of a record, which may be nil. One whose log Z is rough is marked as approximate.
+// likelihoodParts describes the held-out NLL or loss of a record, which may be nil. One whose log Z is rough is marked as approximate.
 func likelihoodParts(rec *runlog.Record) (parts []string) {
 	if rec == nil {
 		return nil
 	}
 	for _, shown := range []struct{ key, format string }{
 		{"test_nll", "held-out NLL %.3f"}, {"test_nll_in_doubt", "held-out NLL ≈%.3f"}, {"baseline_nll", "baseline %.3f"},
+		{"test_loss", "held-out loss %.4g"},
 	} {
 		if nll, ok := rec.Number(shown.key); ok {
 			parts = append(parts, fmt.Sprintf(shown.format, nll))

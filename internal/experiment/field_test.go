@@ -1,0 +1,42 @@
+package experiment
+
+import "testing"
+
+func TestEquilibriumMatchingIsSampledForTheTimeOfItsLoss(t *testing.T) {
+	const text = "data: {dataset: two_moons}\nloss: {kind: equilibrium_matching}\n"
+	for set, want := range map[string]float64{
+		"seed=0":               0.25,
+		"loss.ct_multiplier=2": 0.5,
+		"loss.ct=constant":     0.25,
+		"loss.ct=linear":       2.609 / 4, // exp(−2.609) = 0.2/e
+		"model.energy=dot":     0.25,
+		"sampler.duration=0.3": 0.3,
+		"sampler.mode=sde":     0,
+	} {
+		c, err := Parse("e.yaml", []byte(text), []string{set})
+		if err != nil {
+			t.Fatalf("%s: %v", set, err)
+		}
+		if got := value(c.Sampler.Duration); got != want {
+			t.Errorf("%s: a duration of %g, want %g", set, got, want)
+		}
+	}
+}
+
+func TestFieldsGetTheRecipe(t *testing.T) {
+	recipeData(t)
+	for _, data := range []string{"table", "images"} {
+		for _, set := range []string{"loss.kind=flow_matching", "loss.kind=equilibrium_matching", "loss={kind: equilibrium_matching, prediction: noise, compat: torchebm}"} {
+			c, err := ParseLocal("e.yaml", []byte(recipes[data]), []string{set})
+			if err != nil {
+				t.Fatalf("%s, %s: %v", data, set, err)
+			}
+			isScaled := pick(data == "images", value(c.Data.Divide) != 1, value(c.Data.Standardise))
+			for part, has := range map[string]bool{"scaling": isScaled, "SOAP": c.Optimizer.Kind == "soap", "average": c.Optimizer.EMA > 0, "validation": c.Train.Patience > 0} {
+				if has == c.likeTorchEBM() {
+					t.Errorf("%s, %s: %s: %t", data, set, part, has)
+				}
+			}
+		}
+	}
+}
