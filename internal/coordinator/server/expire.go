@@ -49,16 +49,24 @@ func (s *Server) expire(ctx context.Context) {
 // unless another experiment needs them.
 func (s *Server) dropEnded(ctx context.Context, now time.Time) error {
 	var all []ledger.Experiment
-	if _, _, err := s.node.View(ctx, consensus.Leader, func(st *ledger.State) { all = st.Experiments() }); err != nil {
+	_, _, err := s.node.View(ctx, consensus.Leader, func(st *ledger.State) {
+		for e := range st.All() {
+			if _, expires := s.expiry(e); expires {
+				copied, _ := st.ByID(e.ID) // it is there
+				all = append(all, copied)
+			}
+		}
+	})
+	if err != nil {
 		return err
 	}
 	var errs []error
 	for i := range all {
 		e := &all[i]
-		at, expires := s.expiry(e)
+		at, _ := s.expiry(e)
 		ended, _ := e.Ended()
 		before := min(warning, at.Sub(ended)/2)
-		if !expires || now.Before(at.Add(-before)) {
+		if now.Before(at.Add(-before)) {
 			continue
 		}
 		text := fmt.Sprintf("it will be deleted at %s, with its checkpoints", at.UTC().Format("2006-01-02 15:04 UTC"))

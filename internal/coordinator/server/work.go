@@ -72,7 +72,7 @@ func (d *drivers) tidy(ctx context.Context) {
 func (d *drivers) forget(ctx context.Context) error {
 	there := map[ledger.ID]bool{}
 	_, _, err := d.node.View(ctx, consensus.Leader, func(st *ledger.State) {
-		for _, e := range st.Experiments() {
+		for e := range st.All() {
 			there[e.ID] = true
 		}
 	})
