@@ -70,7 +70,7 @@ func TestAnEvaluationBelongsToItsWeights(t *testing.T) {
 			tc.change(t, &r)
 			outcome, err := runs.ReadOutcome(r.dir)
 			must(t, err)
-			if listed := outcome.Evaluation != nil; listed != (tc.reason == "") {
+			if listed := outcome.Evaluated; listed != (tc.reason == "") {
 				t.Errorf("comparisons have an evaluation: %t", listed)
 			}
 			if tc.reason != "" {

@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"path"
 	"path/filepath"
 	"strings"
 
@@ -193,12 +195,14 @@ versions, the model is evaluated here, or a line says why it cannot be. --no-rep
 If a completed experiment has been continued with other settings, --cut with the step at which it was completed fetches that
 result, with its evaluation and its settings. run.json lists the changes.
 
+A pattern such as 'moons-*' exports every experiment that matches and has a checkpoint, each into OUT/NAME.
+
 The folder of a sampling gets its checkpoint and, once it is completed, samples.npz and for an energy a report.`,
 		Example: "  coordinator export two-moons --out runs/two-moons && coordinator evaluate --run runs/two-moons",
 		Args:    clustercmd.ExactlyOneName, ValidArgsFunction: cluster.Complete,
 	}
 	cluster.Add(cmd)
-	cmd.Flags().StringVar(&out, "out", "", "the `folder`, new or empty (default runs/NAME)")
+	cmd.Flags().StringVar(&out, "out", "", "the `folder`, new or empty (default runs/NAME); for a pattern, the one that gets these (default runs)")
 	cmd.Flags().StringVar(&from.cut, "cut", "last", "`step` of the checkpoint to export")
 	noReport := false
 	cmd.Flags().BoolVar(&noReport, "no-report", false, "no report, figures and samples, and nothing is computed")
@@ -214,34 +218,46 @@ The folder of a sampling gets its checkpoint and, once it is completed, samples.
 		if err != nil {
 			return err
 		}
-		if out == "" {
-			out = "runs/" + args[0]
-		}
 		return cluster.With(cmd, func(ctx context.Context, c *api.Client) error {
-			exp, err := c.Experiment(ctx, args[0])
+			names, err := clustercmd.MatchNames(ctx, c, args[0], func(e api.Experiment) bool { return e.LastCut != nil })
 			if err != nil {
 				return err
 			}
-			if spec, ok := samplejob.Parse([]byte(exp.YAML)); ok {
-				return exportSampling(cmd, clustercmd.OpenCuts(c, exp.Name), spec, step, out, !noReport)
-			}
-			cut, err := remote.ExportRun(ctx, c, args[0], step, out, replica.Version(), cmd.ErrOrStderr())
-			if err != nil {
-				return err
-			}
-			if cut.Experiment.Phase == api.Completed {
-				if err := concludeExport(cmd, clustercmd.OpenCuts(c, exp.Name), cut, out, b, !noReport); ctx.Err() != nil {
-					return context.Cause(ctx)
-				} else if err != nil { // the run was exported anyway
-					if err := console.Printf(cmd.ErrOrStderr(), "no report: %v\n", err); err != nil {
-						return err
-					}
+			return clustercmd.Each(names, func(name string) error {
+				dir := out
+				if dir == "" || name != args[0] {
+					dir = path.Join(cmp.Or(out, "runs"), name)
 				}
-			}
-			return console.Printf(cmd.OutOrStdout(), "%s, step %d → %s; `%s` reads it\n", args[0], cut.Step, out, runlog.CommandLine("coordinator", "evaluate", "--run", out))
+				return exportExperiment(ctx, cmd, c, name, step, dir, b, noReport)
+			})
 		})
 	}
 	return cmd
+}
+
+// exportExperiment writes the checkpoint of a step as the folder of a run or of a sampling.
+func exportExperiment(ctx context.Context, cmd *cobra.Command, c *api.Client, name string, step int, out string, b backendFlags, noReport bool) error {
+	exp, err := c.Experiment(ctx, name)
+	if err != nil {
+		return err
+	}
+	if spec, ok := samplejob.Parse([]byte(exp.YAML)); ok {
+		return exportSampling(cmd, clustercmd.OpenCuts(c, exp.Name), spec, step, out, !noReport)
+	}
+	cut, err := remote.ExportRun(ctx, c, name, step, out, replica.Version(), cmd.ErrOrStderr())
+	if err != nil {
+		return err
+	}
+	if cut.Experiment.Phase == api.Completed {
+		if err := concludeExport(cmd, clustercmd.OpenCuts(c, exp.Name), cut, out, b, !noReport); ctx.Err() != nil {
+			return context.Cause(ctx)
+		} else if err != nil { // the run was exported anyway
+			if err := console.Printf(cmd.ErrOrStderr(), "no report: %v\n", err); err != nil {
+				return err
+			}
+		}
+	}
+	return console.Printf(cmd.OutOrStdout(), "%s, step %d → %s; `%s` reads it\n", name, cut.Step, out, runlog.CommandLine("coordinator", "evaluate", "--run", out))
 }
 
 // concludeExport adds the results to the folder of a completed experiment, and prints them as `train` does. Without report it adds only a

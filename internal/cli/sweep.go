@@ -1,13 +1,10 @@
 package cli
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -17,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
@@ -24,10 +22,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/runs/sweep"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/internal/training/display"
-	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -43,6 +42,8 @@ type sweepFlags struct {
 	dryRun    bool
 	quiet     bool
 	submit    bool
+
+	chooseKeys bool
 
 	budget time.Duration
 	figure figureFile
@@ -62,8 +63,9 @@ func newSweepCommand() *cobra.Command {
 		Use:   "sweep FILE --set KEY=VALUE,VALUE…",
 		Short: "Train an experiment with many settings, and find the best",
 		Long: `Train an experiment with many settings: every combination of the values, or --samples random ones, also from ranges. All are
-checked before the first training starts. At the end you get a table, the best first, and the best settings as an
-experiment, best.yaml in the sweep's folder.
+checked before the first training starts. All runs have the same split of the rows, and the validation rows rank them.
+Seeds are repetitions: each setting is trained with all of them, and gets their mean and its standard error. At the end you get
+a table, the best first, and in the sweep's folder compared.png and the best settings as an experiment, best.yaml.
 
 To continue an interrupted sweep, run the same command again: finished runs are kept, and the others continue from
 their last checkpoints. You can also add values or samples to a sweep.
@@ -80,7 +82,7 @@ run the same command with a longer budget. After eight runs, settings.png in the
   coordinator sweep two-moons.yaml --samples 20 --set optimizer.lr=1e-3..1e-1:log --set tempering.rungs=3..8 --stop-early
   coordinator sweep two-moons.yaml --budget 10m --set optimizer.lr=1e-4..1e-1:log --set tempering.rungs=3..8
   coordinator sweep digits.yaml --set model.hidden=[64,64],[128,128] --by mmd2 --replicas 2
-  coordinator sweep two-moons.yaml --set seed=1,2,3,4 --submit --priority -1`,
+  coordinator sweep two-moons.yaml --set optimizer.kind=adam,sgd --set seed=1,2,3 --submit --priority -1`,
 		Args: console.ExactlyOneFile,
 	}
 	fl := cmd.Flags()
@@ -89,7 +91,7 @@ run the same command with a longer budget. After eight runs, settings.png in the
 	fl.Var(experiment.Duration(&f.budget, 0), "budget", "search for good settings for this time, such as 10m; the search learns from every training run")
 	fl.BoolVar(&f.plan.SkipInvalid, "skip-invalid", false, "leave out combinations that are no valid experiment")
 	fl.StringVar(&f.dir, "out", "", "the sweep's folder (default runs/<name>-sweep)")
-	fl.StringVar(&f.by, "by", "", "the `figure` that decides: "+console.OneOf(figureKeys())+" (default: the first of nll, mmd2 and loss that all have)")
+	addBy(cmd, &f.by)
 	fl.IntVar(&f.parallel, "parallel", 0, "runs at the same time (default: one; with --submit all)")
 	fl.IntVar(&f.replicas, "replicas", 0, "workers of each training run; one that sets no shards gets up to as many (default: one; with --submit one for each shard)")
 	fl.BoolVar(&f.stopEarly, "stop-early", false, "end runs that are worse than half of the others were after as many steps, from a quarter of them on")
@@ -101,17 +103,23 @@ run the same command with a longer budget. After eight runs, settings.png in the
 	f.backend.add(cmd)
 	f.cluster.Add(cmd)
 	f.limits.AddLimits(cmd, "on the replicas")
-	f.out.Add(cmd)
+	f.out.AddWithCSV(cmd)
+	cmd.Flags().BoolVar(&f.chooseKeys, "choose-data-keys", false, "for the Python package, as that of train")
+	cmd.Flags().Lookup("choose-data-keys").Hidden = true
 	console.AddEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) }
 	return cmd
 }
 
-func figureKeys() (keys []string) {
-	for _, f := range runs.KeyFigures() {
-		keys = append(keys, f.Key)
+// completingReader reads an experiment with the data keys that suit its rows.
+type completingReader struct{}
+
+func (completingReader) Load(path string, sets []string) (*experiment.Config, error) {
+	text, err := files.ReadText(path)
+	if err != nil {
+		return nil, err
 	}
-	return keys
+	return autoconfig.Complete(path, text, sets, false)
 }
 
 // check refuses combinations of flags that are not possible.
@@ -121,8 +129,8 @@ func (f *sweepFlags) check(cmd *cobra.Command) error {
 			return console.FlagErrorf("--"+name, "%d, want at least 1", n)
 		}
 	}
-	if _, known := runs.KeyFigureNamed(f.by); f.by != "" && !known {
-		return console.FlagErrorf("--by", "%q, want %s", f.by, console.OneOf(figureKeys()))
+	if err := checkBy(f.by); err != nil {
+		return err
 	}
 	switch {
 	case !console.Changed(cmd, "budget"):
@@ -135,6 +143,9 @@ func (f *sweepFlags) check(cmd *cobra.Command) error {
 	}
 	f.plan.Search = f.budget > 0
 	f.plan.DataDir = f.limits.Dir
+	if f.chooseKeys {
+		f.plan.Reader = completingReader{}
+	}
 	if err := f.figure.read(cmd); err != nil {
 		return err
 	}
@@ -164,6 +175,9 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 	}
 	if err := plan.Open(f.dir); err != nil {
 		return console.UsageError{Err: err}
+	}
+	if f.by == "" && plan.LacksValidationRows() {
+		return console.UsageErrorf("data.validation_fraction: 0 leaves only the test rows to choose on: use a share such as 0.1, or --by nll to let them choose")
 	}
 	for _, t := range plan.Trials {
 		if b := &t.Config.Backend; f.backend.kind != "" {
@@ -196,7 +210,8 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 		return err
 	}
 	if f.dryRun {
-		return f.out.Print(cmd.OutOrStdout(), plan.Trials, func() *console.Sheet { return plannedSheet(plan) })
+		show := func() *console.Sheet { return plannedSheet(plan) }
+		return f.out.PrintWithCSV(cmd.OutOrStdout(), plan.Trials, show, show)
 	}
 	if !f.quiet {
 		f.tell(stderr, plan, &o)
@@ -213,67 +228,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 	if err != nil {
 		return err
 	}
-	matters, err := f.drawMatters(plan, result)
-	if err != nil {
-		return err
-	}
-	l.Feed.Tell("sweep", sweepObject(plan, result))
-	if err := f.out.Print(cmd.OutOrStdout(), sweepObject(plan, result), func() *console.Sheet { return sweepSheet(plan, result, matters) }); err != nil {
-		return err
-	}
-	if _, found := result.Best(); !found {
-		return nothingToChoose(result)
-	}
-	return nil
-}
-
-// drawMatters draws the influence of the settings and describes it, or says that a search needs more trainings; "" if a grid has too few.
-func (f *sweepFlags) drawMatters(plan *sweep.Plan, r *sweep.Result) (string, error) {
-	matters := r.Matters(plan.Keys)
-	if matters == nil && f.figure.path == "" {
-		if _, found := r.Best(); f.budget > 0 && found {
-			return fmt.Sprintf("what decides is known after %d runs: the same command with a longer --budget goes on", sweep.FewestToCompare), nil
-		}
-		return "", nil
-	}
-	f.figure.path = cmp.Or(f.figure.path, filepath.Join(f.dir, "settings.png"))
-	if err := f.figure.save(func() (*plots.Figure, error) { return r.Figure(plan.Name(), plan.Keys) }); err != nil {
-		return "", err
-	}
-	var parts []string
-	for _, m := range matters {
-		parts = append(parts, fmt.Sprintf("%s %.0f %%", m.Key, 100*m.Share))
-	}
-	return fmt.Sprintf("what decides: %s; see %s", strings.Join(parts, ", "), f.figure.path), nil
-}
-
-// nothingToChoose returns an error that explains why there is no best training, and which figure could be used instead.
-func nothingToChoose(r *sweep.Result) error {
-	finished := slices.DeleteFunc(slices.Clone(r.Ranked), func(t sweep.Ranked) bool { return t.State != sweep.Finished })
-	if len(finished) == 0 {
-		return errors.New("sweep: no training has finished: nothing to choose from")
-	}
-	text := "sweep: no training has a " + r.By.Title
-	switch ev := finished[0].Outcome.Evaluation; {
-	case ev == nil:
-	case r.By.Key == "nll" && ev.NLLDoubt != "":
-		text += " to report (" + ev.NLLDoubt + ")"
-	case r.By.Key == "nll" && ev.NLLBox != nil:
-		text += " to report (the density has no finite integral)"
-	case ev.MMD2 == nil && ev.SamplesDoubt != "":
-		text += " to report (" + ev.SamplesDoubt + ")"
-	}
-	for _, f := range runs.KeyFigures() {
-		if f.Key != r.By.Key && f.Key != "generalisation_gap" && anyHas(finished, f) {
-			return fmt.Errorf("%s: use --by %s with the same command, which trains nothing again", text, f.Key)
-		}
-	}
-	return errors.New(text + ": nothing to choose from")
-}
-
-// anyHas reports whether any of the trainings has a figure.
-func anyHas(of []sweep.Ranked, f runs.KeyFigure) bool {
-	return slices.ContainsFunc(of, func(t sweep.Ranked) bool { _, has := f.Of(t.Outcome); return has })
+	return f.report(cmd, plan, result)
 }
 
 // localOptions are those of each training in this process. A training shows its own progress if only one runs at a time.
@@ -374,16 +329,16 @@ func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
 			f.tellLayout(w, t, note)
 		}
 	}
-	o.End = func(t *sweep.Trial, outcome *runs.Outcome) {
+	o.End = func(t *sweep.Trial, run *runs.Outcome) {
 		text := t.State
 		if t.Why != "" {
 			text += ": " + console.Shorten(t.Why, 300)
 		}
-		if t.State == sweep.Finished && outcome != nil {
+		if t.State == sweep.Finished && run != nil {
 			var figures []string
-			for _, fig := range runs.KeyFigures() {
-				if _, has := fig.Of(outcome); has && (fig.Key == "nll" || fig.Key == "mmd2" || fig.Key == f.by) {
-					figures = append(figures, fig.Title+" "+fig.Text(outcome))
+			for _, fig := range evaluate.KeyFigures() {
+				if run.Has(fig.Key) && slices.Contains([]string{summary.Validation + summary.NLLKey, summary.NLLKey, summary.MMDKey, f.by}, fig.Key) {
+					figures = append(figures, fig.Title+" "+run.FormatFigure(fig))
 				}
 			}
 			text = strings.Join(figures, ", ")
@@ -454,58 +409,4 @@ func varied(plan *sweep.Plan, t *sweep.Trial) []any {
 		row = append(row, console.Shorten(console.OrDash(t.Value(key)), 40))
 	}
 	return row
-}
-
-// sweepSheet shows the trials, the best first, with the deciding figure in the first column.
-func sweepSheet(plan *sweep.Plan, r *sweep.Result, matters string) *console.Sheet {
-	figures := []runs.KeyFigure{r.By}
-	for _, f := range runs.KeyFigures() {
-		if f.Key != r.By.Key && anyHas(r.Ranked, f) {
-			figures = append(figures, f)
-		}
-	}
-	s := &console.Sheet{Header: append([]string{"run"}, plan.Keys...)}
-	for _, f := range figures {
-		s.Header = append(s.Header, f.Title)
-	}
-	s.Header = append(s.Header, "state")
-	for _, t := range r.Ranked {
-		row := varied(plan, t.Trial)
-		for _, f := range figures {
-			row = append(row, f.Text(t.Outcome))
-		}
-		s.Row(append(row, t.State)...)
-		if t.Why != "" {
-			s.Notes = append(s.Notes, fmt.Sprintf("%02d %s: %s", t.Number, t.State, t.Why))
-		}
-	}
-	if matters != "" {
-		s.Notes = append(s.Notes, matters)
-	}
-	if best, found := r.Best(); found {
-		s.Notes = append(s.Notes, fmt.Sprintf("best by %s: %s, in %s", r.By.Title, plan.Varied(best.Trial), plan.Folder(best.Trial)),
-			"its settings are an experiment: "+runlog.CommandLine("coordinator", "train", r.BestFile))
-	}
-	return s
-}
-
-// sweptTrial is a trial in the JSON output.
-type sweptTrial struct {
-	*sweep.Trial
-	Dir     string             `json:"dir"`
-	Figures map[string]float64 `json:"figures"`
-}
-
-type swept struct {
-	By       string       `json:"by"`
-	BestFile string       `json:"best_file"` // "" if there is no best training
-	Trials   []sweptTrial `json:"trials"`    // the best first
-}
-
-func sweepObject(plan *sweep.Plan, r *sweep.Result) swept {
-	out := swept{By: r.By.Key, BestFile: r.BestFile}
-	for _, t := range r.Ranked {
-		out.Trials = append(out.Trials, sweptTrial{t.Trial, plan.Folder(t.Trial), figuresOf(t.Outcome)})
-	}
-	return out
 }

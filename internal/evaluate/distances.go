@@ -24,9 +24,21 @@ func (e Evaluator) mmd(samples []float32, chains int) (diagnostics.MMD, error) {
 	return diagnostics.MMD2From(points, rows, diagnostics.MMDOptions{Seed: seed, Chains: chains})
 }
 
-// embedded returns samples [n·dim] and rows with their angles on circles, see [domain.Embed].
+// sliceWasserstein compares samples [n·dim] with the test rows.
+func (e Evaluator) sliceWasserstein(samples []float64) (diagnostics.Sliced, error) {
+	points, rows := e.embedded(samples, subset.Reader(e.Test, e.Config.Seed))
+	return diagnostics.SlicedWassersteinFrom(points, rows, diagnostics.SlicedOptions{Seed: e.Config.Seed, Projections: e.Config.Evaluate.Projections})
+}
+
+// embedded returns scaled samples [n·dim] and rows in the units of the data, or with their angles on circles, see [domain.Embed].
 func (e Evaluator) embedded(samples []float64, rows diagnostics.Rows) ([]float64, diagnostics.Rows) {
 	states := model.DomainOf(e.Model)
+	if scaling := e.Data.Affine; states.Angles() == 0 && !scaling.Identity() {
+		return scaling.Raw(samples), diagnostics.Rows{N: rows.N, Dim: rows.Dim, Read: func(out []float64, i int) {
+			rows.Read(out, i)
+			copy(out, scaling.Raw(out[:rows.Dim]))
+		}}
+	}
 	if states.Angles() == 0 {
 		return samples, rows
 	}

@@ -35,3 +35,6 @@ func RestoreLogZUnits(ev *Evaluation) {
 		})
 	}
 }
+
+// hasScaledDistances reports whether an earlier version has measured the distances of an evaluation between scaled rows.
+func hasScaledDistances(ev *Evaluation) bool { return ev.Checksum == nil && ev.LogZOffset != 0 }

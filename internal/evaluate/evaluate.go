@@ -65,7 +65,10 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 		return nil, err
 	}
 	defer releaseHelpers(ctx)
-	return recipe.measure(ctx, b, w, ev, l)
+	if ev, err = recipe.measure(ctx, b, w, ev, l); err == nil {
+		e.addValidation(ctx, b, w, ev, l)
+	}
+	return ev, err
 }
 
 // noteShortened says once that the budget has shortened the chains, if it has.

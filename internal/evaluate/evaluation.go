@@ -52,6 +52,11 @@ type Evaluation struct {
 	// Withheld is why the metrics of the test rows are missing although there are such rows: the model may have been trained on them.
 	Withheld string `json:"withheld,omitempty"`
 
+	// Checksum identifies the training, validation and test rows. It is empty for a toy distribution, and nil in evaluations of earlier versions.
+	Checksum *string `json:"checksum,omitempty"`
+	// Validation has the metrics by which models are chosen; nil without validation rows.
+	Validation *Validation `json:"validation,omitempty"`
+
 	// DequantisedBits is the bits per dimension of test images with uniform noise of one step and no other, under the density of the target rung.
 	// It is nil unless the rungs are noise levels and the file has whole numbers.
 	DequantisedBits *float64 `json:"dequantised_bits_per_dim"`

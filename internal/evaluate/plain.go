@@ -110,8 +110,7 @@ func (e plainRecipe) reviseSamples(context.Context, *backend.Backend, model.Snap
 
 func (e plainRecipe) distances(ev *Evaluation) error {
 	samples := backend.To64(ev.samples.X)
-	points, rows := e.evaluator.embedded(samples, subset.Reader(e.model.Test, e.model.Config.Seed))
-	w, err := diagnostics.SlicedWassersteinFrom(points, rows, diagnostics.SlicedOptions{Seed: e.model.Config.Seed, Projections: e.model.Config.Evaluate.Projections})
+	w, err := e.evaluator.sliceWasserstein(samples)
 	if err != nil {
 		return err
 	}

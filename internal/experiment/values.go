@@ -75,6 +75,9 @@ func (c *Config) hasDefault(path string) bool {
 // isGiven reports whether the value of a key is the user's.
 func (c *Config) isGiven(path string) bool { return c.isSet(path) && !c.hasDefault(path) }
 
+// IsGiven reports whether the value of a key, such as data.test_fraction, is the user's and no default.
+func IsGiven(c *Config, path string) bool { return c.isGiven(path) }
+
 // fill sets a key to its default unless it has a value. into is the key's field, so that the compiler checks the type.
 func fill[T any](c *Config, path string, into *T, value T) {
 	if !c.isSet(path) {

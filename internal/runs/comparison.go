@@ -1,111 +1,174 @@
 package runs
 
 import (
-	"errors"
-	"fmt"
+	"cmp"
 	"path/filepath"
 	"slices"
+	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/plots"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 )
 
-// Comparison shows runs next to each other.
+// Comparison groups runs that differ only in their seeds into settings, and ranks these.
 type Comparison struct {
-	Runs     []*Outcome
-	Names    []string                // names of the runs, all different
-	Settings []experiment.Difference // settings with different values
-	Figures  []KeyFigure             // figures that at least one run has
+	summary.Ranking
+	Runs        []*Outcome              // in their given order, with names that all differ
+	Differences []experiment.Difference // keys with different values, for each of the runs
+	Keys        []string                // those of them by which the settings are named
+	Figures     []summary.Figure        // that at least one run has, beginning with the one that ranks
+
+	outcomes map[*summary.Run]*Outcome
 }
 
-// Compare shows runs next to each other.
-func Compare(runs []*Outcome) (*Comparison, error) {
-	c := &Comparison{Runs: runs}
-	configs := make([]*experiment.Config, len(runs))
+// IsSeed reports whether the values of a key are repetitions of a setting.
+func IsSeed(key string) bool { return key == "seed" || key == "data.seed" }
+
+// Compare compares runs by their experiments. by is the key of a figure, or "" for the usual one; see [CompareBy].
+func Compare(runs []*Outcome, by string) (*Comparison, error) {
+	configs, names := make([]*experiment.Config, len(runs)), map[string]bool{}
 	for i, r := range runs {
-		configs[i] = r.Config
-		c.Names = append(c.Names, r.Name)
+		configs[i], names[r.Name] = r.Config, true
 	}
-	if len(slices.Compact(slices.Sorted(slices.Values(c.Names)))) < len(runs) {
-		for i, r := range runs {
-			if r.Dir != "" {
-				c.Names[i] = filepath.Clean(r.Dir)
-			}
+	for _, r := range runs {
+		if len(names) < len(runs) && r.Dir != "" {
+			r.Name = filepath.Clean(r.Dir)
 		}
 	}
-	var err error
-	if c.Settings, err = experiment.Differences(configs); err != nil {
-		return nil, err
-	}
-	for _, f := range KeyFigures() {
-		if slices.ContainsFunc(runs, func(r *Outcome) bool { _, has := f.Of(r); return has }) {
-			c.Figures = append(c.Figures, f)
-		}
-	}
-	return c, nil
-}
-
-// ErrNoRecords is returned for the curves of runs without records.
-var ErrNoRecords = errors.New("curves: no records yet")
-
-// Curves draws the curves of the runs in the same figures. A run that ended before its first record has none. For columns with a list for
-// pairs or rungs, it draws the lowest value.
-func (c *Comparison) Curves() (*plots.Figure, error) {
-	steps, drawn := 0, 0
-	for _, r := range c.Runs {
-		if n := len(r.Records); n > 0 {
-			steps, drawn = max(steps, r.Records[n-1].Step), drawn+1
-		}
-	}
-	if drawn == 0 {
-		return nil, ErrNoRecords
-	}
-	var panels []plots.Panel
-	for _, column := range runlog.Columns() {
-		if !column.Drawn(true) {
-			continue
-		}
-		panel := plots.Panel{Title: column.Measure(column.Title), Range: column.Range(), Smooth: true}
-		if column.By != "" {
-			panel.Title += ", lowest " + column.By
-		}
-		for i, r := range c.Runs {
-			if x, y := lowest(r.Records, column.Key); len(x) > 0 {
-				panel.Series = append(panel.Series, plots.Series{Name: c.Names[i], X: x, Y: y})
-			}
-		}
-		if len(panel.Series) > 0 {
-			panels = append(panels, panel)
-		}
-	}
-	return plots.Curves(plots.CurvesOptions{Title: fmt.Sprintf("Training of %d runs", drawn), Subtitle: fmt.Sprintf("up to %d steps", steps)}, panels...)
-}
-
-// lowest returns the curve of a column; for lists, of their lowest number.
-func lowest(records []runlog.Record, key string) (x, y []float64) {
-	x, y = runlog.Series(records, key)
-	for _, rec := range records {
-		if list, ok := rec.List(key); ok && len(list) > 0 {
-			x, y = append(x, float64(rec.Step)), append(y, slices.Min(list))
-		}
-	}
-	return x, y
-}
-
-// CompareCurves draws the curves of several runs in the same figures. The legend has the names of the runs, or of their folders if two runs
-// have the same name.
-func CompareCurves(dirs []string) (*plots.Figure, error) {
-	runs := make([]*Outcome, len(dirs))
-	for i, dir := range dirs {
-		var err error
-		if runs[i], err = ReadOutcome(dir); err != nil {
-			return nil, err
-		}
-	}
-	c, err := Compare(runs)
+	differences, err := experiment.Differences(configs)
 	if err != nil {
 		return nil, err
 	}
-	return c.Curves()
+	if runs[0].Data != "" && !slices.ContainsFunc(runs, func(r *Outcome) bool { return r.Data != runs[0].Data }) {
+		differences = slices.DeleteFunc(differences, func(d experiment.Difference) bool { return d.Key == "data.path" }) // copies of one file
+	}
+	return CompareBy(runs, differences, chooseNamingKeys(differences), by), nil
+}
+
+// chooseNamingKeys returns few keys that tell all settings apart: many differences are only defaults that follow from another.
+func chooseNamingKeys(differences []experiment.Difference) (keys []string) {
+	candidates := slices.DeleteFunc(slices.Clone(differences), func(d experiment.Difference) bool { return IsSeed(d.Key) })
+	if len(candidates) == 0 {
+		return nil
+	}
+	precedence := func(d experiment.Difference) int {
+		causes := []bool{d.Key == "loss.kind", d.Key == "model.kind", strings.HasSuffix(d.Key, ".kind"), !slices.Contains(d.Values, ""), true}
+		return slices.Index(causes, true)
+	}
+	slices.SortStableFunc(candidates, func(a, b experiment.Difference) int { return cmp.Compare(precedence(a), precedence(b)) })
+	names, told := make([]string, len(candidates[0].Values)), 1
+	for _, d := range candidates {
+		longer := slices.Clone(names)
+		for i := range longer {
+			longer[i] += "\n" + d.Values[i]
+		}
+		if n := len(slices.Compact(slices.Sorted(slices.Values(longer)))); n > told {
+			keys, names, told = append(keys, d.Key), longer, n
+		}
+	}
+	return keys
+}
+
+// CompareBy compares runs with known differences, and names their settings by some of these keys. A figure of the test rows as by stands
+// for the same figure of the validation rows, if the runs have such rows.
+func CompareBy(runs []*Outcome, differences []experiment.Difference, keys []string, by string) *Comparison {
+	c := &Comparison{Runs: runs, Differences: differences, Keys: keys, outcomes: map[*summary.Run]*Outcome{}}
+	for _, r := range runs {
+		c.outcomes[r.Run] = r
+	}
+	var settings []*summary.Setting
+	for _, group := range c.groupSeeds() {
+		settings = append(settings, c.newSetting(group))
+	}
+	c.Ranking = summary.Rank(settings, c.chooseFigure(by))
+	for _, f := range evaluate.KeyFigures() {
+		if c.hasAny(func(r *Outcome) bool { return r.Has(f.Key) }) {
+			c.Figures = append(c.Figures, f)
+		}
+	}
+	place := func(f summary.Figure) int {
+		return slices.Index([]bool{f.Key == c.By.Key, summary.Validation+f.Key == c.By.Key, true}, true)
+	}
+	slices.SortStableFunc(c.Figures, func(a, b summary.Figure) int { return cmp.Compare(place(a), place(b)) })
+	return c
+}
+
+// groupSeeds returns the indices of the runs of each setting. Two runs with the same seeds are no repetitions, and stay apart.
+func (c *Comparison) groupSeeds() (groups [][]int) {
+	differ := func(i, j int, inSeeds bool) bool {
+		return slices.ContainsFunc(c.Differences, func(d experiment.Difference) bool { return IsSeed(d.Key) == inSeeds && d.Values[i] != d.Values[j] })
+	}
+	for i := range c.Runs {
+		at := slices.IndexFunc(groups, func(group []int) bool {
+			return !differ(i, group[0], false) && !slices.ContainsFunc(group, func(j int) bool { return !differ(i, j, true) })
+		})
+		if at < 0 {
+			at, groups = len(groups), append(groups, nil)
+		}
+		groups[at] = append(groups[at], i)
+	}
+	return groups
+}
+
+// newSetting returns the setting of the runs with some indices. If no key differs, it has the name of the first.
+func (c *Comparison) newSetting(group []int) *summary.Setting {
+	var runs []*summary.Run
+	for _, i := range group {
+		runs = append(runs, c.Runs[i].Run)
+	}
+	s := summary.NewSetting("", runs...)
+	for _, d := range c.Differences {
+		if value := d.Values[group[0]]; value != "" && !IsSeed(d.Key) {
+			s.Values[d.Key] = value
+		}
+	}
+	var words []string
+	for _, key := range c.Keys {
+		if value, has := s.Values[key]; has {
+			words = append(words, key+"="+value)
+		}
+	}
+	s.Name = cmp.Or(strings.Join(words, " "), runs[0].Name)
+	return s
+}
+
+func (c *Comparison) hasAny(is func(*Outcome) bool) bool { return slices.ContainsFunc(c.Runs, is) }
+
+// chooseFigure returns the figure that ranks. The usual one is the first of NLL, MMD² and loss that all evaluated models can have. One whose
+// likelihood or samples are unreliable could have had them, and so does not change the choice.
+func (c *Comparison) chooseFigure(key string) summary.Figure {
+	switch {
+	case key != "":
+	case !c.hasAny(func(r *Outcome) bool { return r.Evaluated && !r.HasDensity }):
+		key = summary.NLLKey
+	case !c.hasAny(func(r *Outcome) bool { return r.Evaluated && !r.Has(summary.MMDKey) && r.Missing[summary.MMDKey] == "" }):
+		key = summary.MMDKey
+	default:
+		key = summary.LossKey
+	}
+	f, exists := evaluate.KeyFigureNamed(summary.Validation + key)
+	if !exists || c.hasAny(func(r *Outcome) bool { return r.Has(key) && r.ValidationRows == 0 }) {
+		f, _ = evaluate.KeyFigureNamed(key)
+	}
+	return f
+}
+
+// OutcomesOf returns the runs of a setting.
+func (c *Comparison) OutcomesOf(s *summary.Setting) (runs []*Outcome) {
+	for _, r := range s.Runs {
+		runs = append(runs, c.outcomes[r])
+	}
+	return runs
+}
+
+// HasSeeds reports whether some setting has several runs.
+func (c *Comparison) HasSeeds() bool { return len(c.Settings) < len(c.Runs) }
+
+// SharesFirstWeights reports whether the seeds of some setting all read their first weights from one file.
+func (c *Comparison) SharesFirstWeights() bool {
+	return slices.ContainsFunc(c.Settings, func(s *summary.Setting) bool {
+		cfg := c.outcomes[s.Runs[0]].Config
+		return len(s.Runs) > 1 && (cfg.Model.FromFile() || cfg.Train.Params != "")
+	})
 }

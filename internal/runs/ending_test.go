@@ -91,19 +91,19 @@ func TestCompareWithARunThatFailed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if state, why := run.State(); name == "bad" && (state != runlog.Failed || !strings.Contains(why, "step 2: mean energy of the data is ")) {
+		if state, why := run.State, run.Why; name == "bad" && (state != runlog.Failed || !strings.Contains(why, "step 2: mean energy of the data is ")) {
 			t.Errorf("it is %s: %s", state, why)
 		}
 		runs = append(runs, run)
 	}
-	c, err := Compare(runs)
+	c, err := Compare(runs, "")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if _, err := c.Curves(); err != nil {
 		t.Error(err)
 	}
-	if c, err = Compare([]*Outcome{{Name: "a", Config: runs[0].Config}, {Name: "b", Config: runs[1].Config}}); err != nil {
+	if c, err = Compare([]*Outcome{{Run: runs[0].Run, Config: runs[0].Config}, {Run: runs[1].Run, Config: runs[1].Config}}, ""); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := c.Curves(); !errors.Is(err, ErrNoRecords) {

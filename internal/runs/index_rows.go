@@ -1,9 +1,7 @@
 package runs
 
 import (
-	"cmp"
 	"context"
-	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -15,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -61,7 +60,7 @@ func (f folderFinder) places(dir string) (out []place) {
 		entries, _ := os.ReadDir(dir) // a missing folder may appear later
 		for _, e := range entries {
 			info, err := e.Info()
-			if err != nil || !e.IsDir() {
+			if err != nil || !e.IsDir() || sweep != "" && e.Name()[0] == '.' { // That has the inputs of the sweep.
 				continue
 			}
 			inner := filepath.Join(dir, e.Name())
@@ -174,26 +173,22 @@ func readRow(id string, p place, seen stamps, before *keptRow) *keptRow {
 	info, _ := runlog.ReadRunInfo(p.dir) // a new run has no run.json yet
 	row := &keptRow{files: seen, row: rowOf(id, p.dir, info)}
 	d := &row.details
-	d.Sweep, d.Seconds = p.sweep, info.Seconds
-	if row.row.Phase != runlog.Finished {
-		_, d.Why = stateOf(p.dir, info)
+	d.Sweep = p.sweep
+	if run, _ := ReadSummary(p.dir); run != nil { // A damaged evaluation leaves the other columns.
+		figure := func(key string) *float64 {
+			if !run.Has(key) {
+				return nil
+			}
+			return new(run.Figures[key])
+		}
+		d.Why, d.Seconds, d.Chains = run.Why, run.Figures[summary.SecondsKey], run.Verdict
+		d.Loss, d.NLL, d.MMD2 = figure(summary.LossKey), figure(summary.NLLKey), figure(summary.MMDKey)
+		row.row.Step = run.Steps
 	}
 	if before != nil && before.files[2] == seen[2] {
 		row.settings = before.settings
 	} else if text, err := files.ReadText(filepath.Join(p.dir, model.ExperimentFile)); err == nil {
 		row.settings = report.SettingsMap(text)
-	}
-	last := lastNumbers(filepath.Join(p.dir, runlog.MetricsFile))
-	d.Loss, d.NLL = last["loss"], last["test_nll"]
-	if step := last["step"]; step != nil && info.Finished.IsZero() {
-		row.row.Step = max(row.row.Step, int(*step))
-		d.Seconds = max(d.Seconds, *last["seconds"])
-	}
-	if !info.Finished.IsZero() {
-		if ev, err := ReadStoredEvaluation(p.dir, StoredWeights{Step: info.Steps}); err == nil {
-			d.NLL, d.MMD2 = ev.Quoted(), ev.MMD2
-			d.Chains = cmp.Or(ev.Status, ev.SamplesStatus).Phrase()
-		}
 	}
 	d.Note, _ = ReadNote(p.dir)
 	return row
@@ -209,27 +204,6 @@ func (k *keptRow) told(varied []string) dashboard.Run {
 	row := k.row
 	row.Details = k.sent
 	return row
-}
-
-// tailBytes is how much of the end of a metrics file is read for the latest numbers. It spans many records, since likelihoods are only in some.
-const tailBytes = 32 << 10
-
-// lastNumbers returns the latest numbers under some keys in a metrics file.
-func lastNumbers(path string) map[string]*float64 {
-	f, err := os.Open(path)
-	if err != nil {
-		return nil
-	}
-	defer f.Close()
-	size, err := f.Seek(0, io.SeekEnd)
-	if err != nil {
-		return nil
-	}
-	text := make([]byte, min(size, tailBytes))
-	if _, err := f.ReadAt(text, size-int64(len(text))); err != nil && err != io.EOF {
-		return nil
-	}
-	return runlog.LastNumbers(text, "step", "seconds", "loss", "test_nll")
 }
 
 // File implements [dashboard.Library].

@@ -18,6 +18,10 @@ import (
 type Series struct {
 	Name string
 	X, Y []float64
+	// Errors has the half widths of a band around Y, or is nil.
+	Errors []float64
+	// Color is the number of its colour from 1, so that it has the same in all panels; 0 takes its place in the panel.
+	Color int
 }
 
 // Level is a dashed horizontal line, such as the entropy of the data distribution below a loss.
@@ -149,7 +153,13 @@ func stackedCurves(o CurvesOptions, l layout, panels []Panel, lo, hi float64) pa
 			}
 			for k, s := range p.Series {
 				col := p.color(th, k)
-				if p.Smooth && len(s.X) > 100 {
+				isNoisy := p.Smooth && len(s.X) > 100
+				if s.Errors != nil {
+					if isNoisy {
+						s = smoothWithErrors(s, o.LogX)
+					}
+					axes.Add(errorBand(s, withAlpha(col, 0.28)), curve(s, col, 1.4))
+				} else if isNoisy {
 					axes.Add(band(s, withAlpha(col, 0.28)), curve(smooth(s, o.LogX, axes.Y.Min, axes.Y.Max), col, 1.6))
 				} else {
 					axes.Add(curve(s, col, 1.4))
@@ -189,6 +199,27 @@ func stackedCurves(o CurvesOptions, l layout, panels []Panel, lo, hi float64) pa
 	return f
 }
 
+// smoothWithErrors returns the running means of a curve and of the widths of its band.
+func smoothWithErrors(s Series, logX bool) Series {
+	errs := smooth(Series{X: s.X, Y: s.Errors}, logX, 0, math.Inf(1))
+	s = smooth(s, logX, math.Inf(-1), math.Inf(1))
+	s.Errors = errs.Y
+	return s
+}
+
+// errorBand fills the area within the errors of a curve.
+func errorBand(s Series, color color.NRGBA) drawing {
+	return func(c draw.Canvas, p *plot.Plot) {
+		xs, ys := p.Transforms(&c)
+		outline := make([]vg.Point, 2*len(s.X))
+		for i, x := range s.X {
+			outline[i] = vg.Point{X: xs(x), Y: ys(s.Y[i] + s.Errors[i])}
+			outline[len(outline)-1-i] = vg.Point{X: xs(x), Y: ys(max(p.Y.Min, s.Y[i]-s.Errors[i]))}
+		}
+		c.FillPolygon(color, c.ClipPolygonXY(outline))
+	}
+}
+
 // axisName returns the panel's title if there is space for it along the y axis, and "" if the title goes above the panel.
 func (p Panel) axisName(height vg.Length) string {
 	if style(labelSize, false, nil).Width(p.Title) > height {
@@ -206,6 +237,9 @@ func (p Panel) check(logX bool) error {
 		if len(s.X) == 0 || len(s.X) != len(s.Y) {
 			errs = append(errs, fmt.Errorf("series %q: %d x and %d y, want as many of both, at least one", s.Name, len(s.X), len(s.Y)))
 			continue
+		}
+		if s.Errors != nil && (len(s.Errors) != len(s.X) || slices.ContainsFunc(s.Errors, func(e float64) bool { return !(e >= 0) || math.IsInf(e, 1) })) {
+			errs = append(errs, fmt.Errorf("series %q: %d errors for %d x, want as many, finite and at least 0", s.Name, len(s.Errors), len(s.X)))
 		}
 		for i := range s.X {
 			switch x, y := s.X[i], s.Y[i]; {
@@ -281,6 +315,9 @@ func (p Panel) yRange(axes *plot.Plot) (outside int) {
 func (p Panel) color(th Theme, i int) color.NRGBA {
 	if p.Ordered {
 		return th.orderedColor(i, len(p.Series))
+	}
+	if own := p.Series[i].Color; own > 0 {
+		i = own - 1
 	}
 	return th.Series[i%len(th.Series)]
 }

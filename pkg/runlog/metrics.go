@@ -9,7 +9,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 
 	"github.com/parquet-go/jsonlite"
@@ -228,28 +227,4 @@ func ListSeries(records []Record, key string) (steps, numbers [][]float64) {
 		}
 	}
 	return steps, numbers
-}
-
-// LastNumbers returns the latest numbers under some keys. tail is the end of a metrics file and may begin within a line. Keys that it does
-// not have are left out.
-func LastNumbers(tail []byte, keys ...string) map[string]*float64 {
-	out := make(map[string]*float64, len(keys))
-	for len(out) < len(keys) && len(tail) > 0 {
-		tail = bytes.TrimRight(tail, "\n")
-		at := bytes.LastIndexByte(tail, '\n') + 1
-		line := tail[at:]
-		tail = tail[:at]
-		if !slices.ContainsFunc(keys, func(key string) bool { return out[key] == nil && bytes.Contains(line, []byte(`"`+key+`"`)) }) {
-			continue // most lines have no likelihood, and parsing them all takes the most time of a list of runs
-		}
-		var fields map[string]json.RawMessage
-		if json.Unmarshal(line, &fields) == nil {
-			for _, key := range keys {
-				if x, err := strconv.ParseFloat(string(fields[key]), 64); err == nil && out[key] == nil {
-					out[key] = &x
-				}
-			}
-		}
-	}
-	return out
 }

@@ -283,7 +283,7 @@ func newDesiredCommand(verb, desired, phase, short, long string) *cobra.Command 
 				}
 				return WaitPhase(ctx, c, name, phase, timeout)
 			})
-			return each(names, func(name string) error {
+			return Each(names, func(name string) error {
 				exp, err := outcome(name)
 				if err != nil {
 					return err
@@ -382,7 +382,7 @@ for its end with --wait. ` + patterned,
 				}
 				return exp, err
 			})
-			return each(names, func(name string) error {
+			return Each(names, func(name string) error {
 				if _, err := ended(name); err != nil {
 					return err
 				}

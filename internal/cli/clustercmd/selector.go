@@ -95,6 +95,11 @@ func (s *selector) matching(ctx context.Context, c *api.Client, args []string, f
 	return out, nil
 }
 
+// MatchNames returns a name as it is, and for a pattern the names of the experiments that match it and fit.
+func MatchNames(ctx context.Context, c *api.Client, pattern string, fits func(api.Experiment) bool) ([]string, error) {
+	return new(selector).matching(ctx, c, []string{pattern}, fits)
+}
+
 // shown describes the selection in messages.
 func (s *selector) shown(pattern string) string {
 	switch labels := strings.Join(s.terms(), ","); {
@@ -128,8 +133,8 @@ func together(names []string, do func(name string) (api.Experiment, error)) func
 	}
 }
 
-// each calls do for every experiment, even after errors, and returns all errors together.
-func each(names []string, do func(name string) error) error {
+// Each calls do for every experiment, even after errors, and returns all errors together.
+func Each(names []string, do func(name string) error) error {
 	var failed []error
 	for _, name := range names {
 		if err := do(name); err != nil {

@@ -32,7 +32,7 @@ func TestExitCodesOfSeveral(t *testing.T) {
 		for i := range names {
 			names[i] = string(rune('a' + i))
 		}
-		err := each(names, func(name string) error { return tc.errors[slices.Index(names, name)] })
+		err := Each(names, func(name string) error { return tc.errors[slices.Index(names, name)] })
 		if code := console.ExitCode(err); err == nil && tc.want != 0 || err != nil && code != tc.want {
 			t.Errorf("%s: %v, exit code %d, want %d", tc.name, err, code, tc.want)
 		}

@@ -1,6 +1,7 @@
 package clustercmd
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,7 +11,9 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -18,14 +21,17 @@ import (
 
 func experimentSheet(list []api.Experiment) func() *console.Sheet {
 	return func() *console.Sheet {
-		s := &console.Sheet{Header: []string{"name", "phase", "step", "replicas", "last checkpoint", "age", "wanted", "priority", "owner", "generation", "redone", "blobs", "labels", "message"}, Wide: 8}
+		s := &console.Sheet{Header: []string{"name", "phase", "step", "replicas", "last checkpoint", "age", "test NLL", "MMD²", "verdict", "wanted", "priority", "owner", "generation", "redone", "blobs", "labels", "message"}, Wide: 10}
+		nll, _ := evaluate.KeyFigureNamed(summary.NLLKey)
+		mmd, _ := evaluate.KeyFigureNamed(summary.MMDKey)
 		for _, e := range list {
 			cut := "–"
 			if e.LastCut != nil {
 				cut = fmt.Sprintf("%d, %s", e.LastCut.Step, console.FormatSince(e.LastCut.At))
 			}
+			run := cmp.Or(e.Summary, &summary.Run{})
 			s.Row(e.Name, e.ShownPhase(), stepOf(e), fmt.Sprintf("%d of %d", e.LiveReplicas, replicaLimit(e)), cut, console.FormatAge(e.Created),
-				e.Desired, e.Priority, console.OrDash(e.Owner), e.Generation, e.StepsRedone, console.FormatSize(float64(e.Bytes)), console.OrDash(string(e.Labels)), console.Shorten(e.Message, 60))
+				run.FormatFigure(nll), run.FormatFigure(mmd), console.OrDash(run.Verdict), e.Desired, e.Priority, console.OrDash(e.Owner), e.Generation, e.StepsRedone, console.FormatSize(float64(e.Bytes)), console.OrDash(string(e.Labels)), console.Shorten(e.Message, 60))
 		}
 		return s
 	}

@@ -1,6 +1,7 @@
 package console
 
 import (
+	"encoding/csv"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -19,6 +20,7 @@ import (
 type OutputFlag struct {
 	Format string
 	path   jsonPath
+	hasCSV bool
 }
 
 // Add adds the flag, which is checked before the command runs.
@@ -27,14 +29,46 @@ func (o *OutputFlag) Add(cmd *cobra.Command) {
 	cmd.PreRunE = func(*cobra.Command, []string) error { return o.check() }
 }
 
+// AddWithCSV is [OutputFlag.Add] for a command that also calls [OutputFlag.PrintWithCSV].
+func (o *OutputFlag) AddWithCSV(cmd *cobra.Command) {
+	o.Add(cmd)
+	o.hasCSV = true
+	flag := cmd.Flags().Lookup("output")
+	flag.Usage = strings.Replace(flag.Usage, "wide, ", "wide, csv, ", 1)
+}
+
+// PrintWithCSV is [OutputFlag.Print], except that -o csv writes the table numbers.
+func (o *OutputFlag) PrintWithCSV(w io.Writer, object any, show, numbers func() *Sheet) error {
+	if o.Format != "csv" {
+		return o.Print(w, object, show)
+	}
+	s := numbers()
+	records := [][]string{s.Header}
+	for _, row := range s.Rows {
+		record := make([]string, len(row))
+		for i, cell := range row {
+			record[i] = fmt.Sprint(cell)
+		}
+		records = append(records, record)
+	}
+	return csv.NewWriter(w).WriteAll(records)
+}
+
 func (o *OutputFlag) check() (err error) {
+	formats := "table, wide"
+	if o.hasCSV {
+		formats += ", csv"
+	}
+	if o.hasCSV && o.Format == "csv" {
+		return nil
+	}
 	switch o.Format {
 	case "table", "wide", "json", "yaml":
 		return nil
 	}
 	path, ok := strings.CutPrefix(o.Format, "jsonpath=")
 	if !ok {
-		return FlagErrorf("-o", "%q, want table, wide, json, yaml or jsonpath=PATH", o.Format)
+		return FlagErrorf("-o", "%q, want %s, json, yaml or jsonpath=PATH", o.Format, formats)
 	}
 	o.path, err = parseJSONPath(path)
 	return err

@@ -33,7 +33,8 @@ func finishTraining(ctx context.Context, p *model.Model, l samplejob.Leading) ([
 		if err != nil {
 			return Results{}, err
 		}
-		return Results{Conclusion: samplejob.Conclusion{Text: ev.Verdict, Evaluation: summary(ev)}, Notes: p.Data.Notes}, nil
+		conclusion := samplejob.Conclusion{Text: ev.Verdict, Evaluation: summary(ev), Result: evaluate.ResultOf(ev), Checksum: p.RowsSeen()}
+		return Results{Conclusion: conclusion, Notes: p.Data.Notes}, nil
 	})
 }
 

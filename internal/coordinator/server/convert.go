@@ -43,7 +43,8 @@ func (s *Server) experiment(e ledger.Experiment) api.Experiment {
 		out.LastCut = &api.CutMark{Step: last.Step, At: last.At}
 		out.Step = last.Step
 	}
-	if facts, ok := s.work.Facts(e.ID); ok {
+	facts, isDriven := s.work.Facts(e.ID)
+	if isDriven {
 		out.Step, out.StepsRedone = max(out.Step, facts.Step), facts.Redone
 		if n := len(facts.Losses); n > 0 {
 			out.Loss = &facts.Losses[n-1]
@@ -53,13 +54,14 @@ func (s *Server) experiment(e ledger.Experiment) api.Experiment {
 		}
 		out.WorkedSeconds, out.Evaluation = facts.Worked.Seconds(), facts.Evaluation
 	} else {
-		facts := factsOf(e)
+		facts = factsOf(e)
 		out.StepsRedone, out.WorkedSeconds = facts.Redone, facts.Worked.Seconds()
 		out.Evaluation = facts.Evaluation
 	}
 	if ev := out.Evaluation; ev != nil && ev.State == api.Running && e.Phase.Final() {
 		out.Evaluation = &api.Evaluation{State: api.Failed, Error: "the experiment is " + e.Phase.String()}
 	}
+	out.Summary = summarise(out, e.Spec, facts)
 	out.TimeLimitSeconds, out.KeepSeconds = e.Terms.Limit.Seconds(), e.Terms.Keep.Seconds()
 	if at, expires := s.expiry(&e); expires {
 		out.Expires = &at

@@ -59,6 +59,7 @@ func (c *call) getCut() (any, error) {
 		out.Experiment.Step = cut.Step
 		out.Experiment.StepsRedone = facts.Redone
 		out.Experiment.Evaluation = facts.Evaluation
+		out.Experiment.Summary = summarise(*out.Experiment, then.Spec, facts)
 	}
 	out.Changes, err = listChanges(&then)
 	return result(out, err)

@@ -76,6 +76,7 @@ func (d *driver) runEvaluation(fleet *coordinator.Fleet, stopped string) (*api.E
 	if err != nil {
 		return nil, err
 	}
+	d.keepResult(end.Conclusion)
 	result := cmp.Or(end.Evaluation, &api.Evaluation{})
 	result.State, result.Tasks = api.Completed, end.Tasks
 	return result, nil

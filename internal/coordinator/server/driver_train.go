@@ -40,6 +40,7 @@ func (d *driver) train(fleet *coordinator.Fleet) (made string, err error) {
 		Record: func(rec runlog.Record, fresh []progress.Trouble) error {
 			d.warn(rec.Step, fresh, loop.Lasting())
 			d.judge(rec, loop.Lasting())
+			d.keepSeconds(rec)
 			if err := d.history.Write(coordinator.Line{Step: uint64(rec.Step), Text: rec.Line()}); err != nil { // a failure does not stop the training
 				d.log.Warn("a record of the metrics is lost", "error", err)
 			}

@@ -19,6 +19,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
+	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -257,4 +259,16 @@ func (s *site) deleteLegacyMetrics(isDeleted func(ledger.ID) bool) error {
 		}
 	}
 	return nil
+}
+
+// resultOfEarlier returns the result of an evaluation by replicas of an earlier version, which kept only its NLL.
+func resultOfEarlier(ev *api.Evaluation) *summary.Result {
+	r := &summary.Result{Figures: map[string]float64{}, Errors: map[string]float64{}, HasDensity: ev.NLL != nil || ev.NLLDoubt != ""}
+	if ev.NLL != nil {
+		r.Figures[summary.NLLKey] = *ev.NLL
+	}
+	if ev.NLLError != nil {
+		r.Errors[summary.NLLKey] = *ev.NLLError
+	}
+	return r
 }

@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -33,6 +36,7 @@ func (d *driver) openHistory(ctx context.Context, step int) {
 		h.Adopt(legacy)
 	}
 	base := factsOf(exp)
+	base.takeRecords(h.Last(summary.LossRecords)) // A user may have gone back to an earlier cut.
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.base, d.facts, d.history = base, base, h
@@ -42,7 +46,9 @@ func (d *driver) openHistory(ctx context.Context, step int) {
 
 // encodeFacts encodes the counters of the experiment for the ledger.
 func (d *driver) encodeFacts() []byte {
-	data, err := json.Marshal(d.Facts())
+	facts := d.Facts()
+	facts.Losses = slices.DeleteFunc(slices.Clone(facts.Losses), stats.IsNotFinite)
+	data, err := json.Marshal(facts)
 	if err != nil {
 		panic(err) // This cannot happen, since all numbers are finite.
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -117,15 +118,20 @@ type Facts struct {
 	BufferFill float64         // share of the columns that were drawn at least once
 	Evaluation *api.Evaluation `json:",omitempty"` // nil before it begins; it is replaced, never changed
 
-	Losses   []float64 `json:"-"` // of the last records, at most twice trendOver
-	Troubles []string  `json:"-"` // problems of the training, see progress.Trouble
+	// These are as in a [summary.Source]. Result counts only while Evaluation is completed.
+	Result   *summary.Result `json:",omitempty"`
+	Checksum string          `json:",omitempty"`
+	Seconds  float64         `json:",omitempty"`
+	Losses   []float64       `json:",omitempty"` // at most twice trendOver
+
+	Troubles []string `json:"-"` // problems of the training, see progress.Trouble
 
 	busy map[string]float64 // see [busyMeter.shares]; it is replaced, never changed
 	slow []string           // see [coordinator.Fleet.Slow]; likewise
 }
 
 // trendOver is the number of records whose mean loss is compared with the same number before them.
-const trendOver = 10
+const trendOver = summary.LossRecords / 2
 
 // trend returns how the loss has changed recently; false if too little is known.
 func (f Facts) trend() (float64, bool) {

@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/replica/cutfiles"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -33,6 +34,9 @@ type Progress struct {
 type Conclusion struct {
 	Text       string          `json:"text"`                 // the verdict
 	Evaluation *api.Evaluation `json:"evaluation,omitempty"` // nil for a sampling
+	// Result and Checksum are those of a [summary.Source]; empty for a sampling.
+	Result   *summary.Result `json:"result,omitempty"`
+	Checksum string          `json:"checksum,omitempty"`
 }
 
 // Leading is what [Job.Lead] works with.

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // Matter is the importance of a setting: how much the result of a sweep depended on it.
@@ -23,30 +25,25 @@ const FewestToCompare = 8
 // The share is ω² (Hays 1963) of the trainings' ranks, grouped by the value of the setting: the variance that the groups explain, minus
 // what they would explain by chance. It measures each setting alone, not interactions. Numbers with many values are grouped with their
 // neighbours.
-func (r *Result) Matters(keys []string) (out []Matter) {
+func (r *Result) Matters() (out []Matter) {
 	of := r.compared()
 	if len(of) < FewestToCompare {
 		return nil
 	}
-	for _, key := range keys {
+	for _, key := range r.Keys {
 		out = append(out, Matter{key, omegaSquared(groupsOf(of, key))})
 	}
 	slices.SortStableFunc(out, func(a, b Matter) int { return cmp.Compare(b.Share, a.Share) })
 	return out
 }
 
-// compared returns the finished trainings that have the deciding figure, the best first, so that their index is their rank.
-func (r *Result) compared() (of []Ranked) {
-	for _, t := range r.Ranked {
-		if _, has := t.figure(r.By); has {
-			of = append(of, t)
-		}
-	}
-	return of
+// compared returns the ranked settings, the best first.
+func (r *Result) compared() []*summary.Setting {
+	return slices.DeleteFunc(slices.Clone(r.Settings), func(s *summary.Setting) bool { return s.Rank == 0 })
 }
 
 // groupsOf returns the ranks of trainings, grouped by equal or neighbouring values of a key.
-func groupsOf(of []Ranked, key string) (groups [][]float64) {
+func groupsOf(of []*summary.Setting, key string) (groups [][]float64) {
 	type one struct {
 		text  string
 		value float64
@@ -55,9 +52,9 @@ func groupsOf(of []Ranked, key string) (groups [][]float64) {
 	numbers, different := true, map[string]bool{}
 	all := make([]one, len(of))
 	for i, t := range of {
-		v, err := strconv.ParseFloat(t.Value(key), 64)
+		v, err := strconv.ParseFloat(t.Values[key], 64)
 		numbers = numbers && err == nil
-		all[i], different[t.Value(key)] = one{t.Value(key), v, float64(i)}, true
+		all[i], different[t.Values[key]] = one{t.Values[key], v, float64(i)}, true
 	}
 	const maxGroups = 4
 	if numbers && len(different) > maxGroups {
@@ -110,20 +107,19 @@ func omegaSquared(groups [][]float64) float64 {
 }
 
 // Figure plots the deciding figure against every setting that varied, the most influential first.
-func (r *Result) Figure(name string, keys []string) (*plots.Figure, error) {
+func (r *Result) Figure(name string) (*plots.Figure, error) {
 	of := r.compared()
-	matters := r.Matters(keys)
+	matters := r.Matters()
 	if matters == nil {
-		return nil, fmt.Errorf("which setting matters: %d runs have a %s, want at least %d", len(of), r.By.Title, FewestToCompare)
+		return nil, fmt.Errorf("which setting matters: %d settings have a %s, want at least %d", len(of), r.By.Title, FewestToCompare)
 	}
 	var panels []plots.Setting
 	for _, m := range matters {
 		panel := plots.Setting{Name: m.Key, Share: m.Share}
 		for _, t := range of {
-			v, _ := t.figure(r.By)
-			panel.Values, panel.Results = append(panel.Values, t.Value(m.Key)), append(panel.Results, v)
+			panel.Values, panel.Results = append(panel.Values, t.Values[m.Key]), append(panel.Results, t.Figures[r.By.Key])
 		}
 		panels = append(panels, panel)
 	}
-	return plots.Settings(name+": which setting matters", fmt.Sprintf("%d runs", len(of)), r.By.Measure(), panels...)
+	return plots.Settings(name+": which setting matters", fmt.Sprintf("%d settings", len(of)), runlog.Column{Unit: r.By.Unit}.Measure(r.By.Title), panels...)
 }

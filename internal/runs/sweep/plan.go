@@ -21,10 +21,11 @@ type Plan struct {
 	Notes  []string // tell what was left out, one line each
 
 	base   *experiment.Config // the experiment without any setting
-	reader experiment.ForReplicas
+	reader Reader
 	name   string
 	dir    string
 	index  trialIndex
+	models buildable
 
 	search *search // nil for a grid or random samples
 
@@ -56,17 +57,27 @@ const (
 
 // PlanOptions select the combinations of settings to train.
 type PlanOptions struct {
-	Samples     int  // number of random samples, which depend on the experiment's seed; 0: the whole grid
+	Samples     int  // number of random settings, each with all listed seeds, which depend on the experiment's seed; 0: the whole grid
 	Search      bool // choose settings while the sweep runs, see [Plan.Search]; the plan starts with one training run
 	SkipInvalid bool // leave out combinations that are not valid experiments, instead of refusing the sweep
 
 	// DataDir is the folder in which replicas read the data, see [experiment.ForReplicas]; "" for that of the experiment's file.
 	DataDir string
+	// Reader reads the experiment with the settings of a run; nil for [experiment.ForReplicas].
+	Reader Reader
+}
+
+// Reader reads the file of an experiment, with settings in the form of --set.
+type Reader interface {
+	Load(path string, sets []string) (*experiment.Config, error)
 }
 
 // New reads the settings of a sweep, see [parseSetting], and checks the experiments of all trainings.
 func New(file string, sets []string, o PlanOptions) (*Plan, error) {
-	p := &Plan{File: file, reader: experiment.ForReplicas{DataDir: o.DataDir}}
+	p := &Plan{File: file, reader: o.Reader, models: buildable{}}
+	if p.reader == nil {
+		p.reader = experiment.ForReplicas{DataDir: o.DataDir}
+	}
 	settings, err := parseSettings(sets)
 	if err != nil {
 		return nil, err
@@ -100,6 +111,7 @@ func New(file string, sets []string, o PlanOptions) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
+	p.index.Split = p.chooseSplit(combinations)
 	if err := p.check(combinations, o.SkipInvalid); err != nil {
 		return nil, err
 	}
@@ -129,12 +141,11 @@ func (p *Plan) check(combinations [][]string, skip bool) error {
 	seen := map[string]bool{}
 	var faults []string
 	invalid := 0
-	models := buildable{}
 	for _, set := range combinations {
 		cfg, left, err := p.load(set, unread)
 		steps := 0
 		if err == nil {
-			if steps, err = models.steps(cfg); err != nil {
+			if steps, err = p.models.steps(cfg); err != nil {
 				err = advice.Flagf("--set "+strings.Join(left, " --set "), "%w", err)
 			}
 		}
@@ -204,7 +215,7 @@ func (b buildable) steps(cfg *experiment.Config) (int, error) {
 // of the other settings go into unread, by key.
 func (p *Plan) load(set []string, unread map[string]error) (*experiment.Config, []string, error) {
 	for {
-		cfg, err := p.reader.Load(p.File, set)
+		cfg, err := p.loadTrial(set)
 		faults, ours := errors.AsType[*experiment.Error](err)
 		if !ours {
 			return cfg, set, err

@@ -189,17 +189,15 @@ func (p *Plan) Search(ctx context.Context, o Options, budget time.Duration) (_ *
 	for {
 		left := p.Left(o.StopEarly)
 		if len(left) == 0 {
-			if p.spent()/time.Duration(parallel)+p.each() > budget {
+			if p.spent()/time.Duration(parallel)+p.each()*time.Duration(p.countSeeds()) > budget {
 				break
 			}
 			for range parallel {
-				t, err := p.propose(o.By)
+				trials, err := p.propose(o.By)
 				if err != nil {
 					return nil, err
 				}
-				if t != nil {
-					left = append(left, t)
-				}
+				left = append(left, trials...)
 			}
 		}
 		if len(left) == 0 { // all combinations were tried
@@ -234,75 +232,91 @@ func (p *Plan) each() time.Duration {
 	return p.spent() / time.Duration(max(1, ended))
 }
 
-// propose adds the next trial of a search; nil if nothing new was found.
-func (p *Plan) propose(by string) (*Trial, error) {
-	ranked, _, err := p.rank(by)
+// countSeeds returns the number of trainings of one setting.
+func (p *Plan) countSeeds() int {
+	return len(repeat(p.search.Settings, make([]string, len(p.search.Settings))))
+}
+
+// propose adds the trials of the next setting of a search; none if nothing new was found.
+func (p *Plan) propose(by string) ([]*Trial, error) {
+	ranked, err := p.rank(by)
 	if err != nil {
 		return nil, err
 	}
-	figure := ranked.By
 	var tried []Tried
-	for _, r := range ranked.Ranked {
+	for _, setting := range ranked.Settings {
 		one := Tried{Result: math.Inf(1)}
-		if v, has := r.figure(figure); has && figure.Higher {
-			one.Result = -v
-		} else if has {
-			one.Result = v
+		if setting.Rank > 0 {
+			one.Result = float64(setting.Rank)
 		}
 		for _, s := range p.search.Settings {
-			one.Values = append(one.Values, r.Value(s.Key))
+			one.Values = append(one.Values, ranked.TrialOf(setting.Runs[0]).Value(s.Key))
 		}
 		tried = append(tried, one)
 	}
 	slices.SortStableFunc(tried, func(a, b Tried) int {
 		return strings.Compare(strings.Join(a.Values, "\n"), strings.Join(b.Values, "\n"))
 	})
-	t, err := p.find(tried, map[string]error{})
-	if t == nil || err != nil {
+	trials, err := p.find(tried, map[string]error{})
+	if err != nil {
 		return nil, err
 	}
-	p.Trials = append(p.Trials, t)
-	p.adopt(len(p.Trials) - 1)
-	return p.Trials[len(p.Trials)-1], nil
+	first := len(p.Trials)
+	for _, t := range trials {
+		p.Trials = append(p.Trials, t)
+		p.adopt(len(p.Trials) - 1)
+	}
+	return p.Trials[first:], nil
 }
 
-// find returns a new trial that is a valid experiment. It returns nil if all candidates had been tried, and an error if none was valid.
-// Settings that a trial does not read go into unread, as in load.
-func (p *Plan) find(tried []Tried, unread map[string]error) (*Trial, error) {
-	var fault error
-	for attempt := range 200 {
-		values := p.search.Next(tried, attempt)
-		set := make([]string, len(values))
-		for i, s := range p.search.Settings {
-			set[i] = s.set(values[i])
+// find returns the trials of a new setting that is a valid experiment, one for each seed. It returns none if all candidates had been tried,
+// and an error if none was valid. Settings that a trial does not read go into unread, as in load.
+func (p *Plan) find(tried []Tried, unread map[string]error) (trials []*Trial, fault error) {
+	for attempt := 0; attempt < 200 && len(trials) == 0; attempt++ {
+		for _, set := range repeat(p.search.Settings, p.search.draw(tried, attempt)) {
+			cfg, left, err := p.load(set, unread)
+			if err != nil {
+				fault = fmt.Errorf("with --set %s: %w", strings.Join(set, " --set "), err)
+				continue
+			}
+			if fault = nil; slices.ContainsFunc(p.Trials, func(o *Trial) bool { return slices.Equal(o.Set, left) }) {
+				continue
+			}
+			steps, err := p.models.steps(cfg)
+			if err != nil {
+				fault = fmt.Errorf("with --set %s: %w", strings.Join(left, " --set "), err)
+				continue
+			}
+			trials = append(trials, &Trial{Set: left, State: Waiting, Config: cfg, Steps: steps})
 		}
-		cfg, left, err := p.load(set, unread)
-		if err != nil {
-			fault = fmt.Errorf("with --set %s: %w", strings.Join(set, " --set "), err)
-			continue
-		}
-		if slices.ContainsFunc(p.Trials, func(o *Trial) bool { return slices.Equal(o.Set, left) }) {
-			fault = nil
-			continue
-		}
-		steps, err := (buildable{}).steps(cfg)
-		if err != nil {
-			fault = fmt.Errorf("with --set %s: %w", strings.Join(left, " --set "), err)
-			continue
-		}
-		return &Trial{Set: left, State: Waiting, Config: cfg, Steps: steps}, nil
+	}
+	if len(trials) > 0 {
+		return trials, nil
 	}
 	return nil, fault
 }
 
-// begin makes the first trial of a search, and checks that its settings are read by some training.
-func (p *Plan) begin() error {
+// draw is [search.Next] in the form of --set.
+func (s search) draw(tried []Tried, attempt int) []string {
+	set := s.Next(tried, attempt)
+	for i, setting := range s.Settings {
+		set[i] = setting.set(set[i])
+	}
+	return set
+}
+
+// begin makes the first trials of a search, and checks that its settings are read by some training.
+func (p *Plan) begin() (err error) {
+	const examples = 16 // of the recipes that the search will meet
+	var combinations [][]string
+	for attempt := range examples {
+		combinations = append(combinations, p.search.draw(nil, attempt))
+	}
+	p.index.Split = p.chooseSplit(combinations)
 	unread := map[string]error{}
-	first, err := p.find(nil, unread)
-	if err != nil {
+	if p.Trials, err = p.find(nil, unread); err != nil {
 		return err
 	}
-	p.Trials = []*Trial{first}
 	for key, fault := range unread {
 		if p.search.alone(key) {
 			return fault
@@ -324,15 +338,10 @@ func (p *Plan) remember() error {
 		if slices.Contains(p.Trials, old) || !slices.ContainsFunc(p.search.Settings, func(s setting) bool { return old.Value(s.Key) != "" }) {
 			continue
 		}
-		cfg, err := p.reader.Load(p.File, old.Set)
-		if err != nil {
+		if err := p.reload(old); err != nil {
 			return fmt.Errorf("training %02d of %s: %w", old.Number, p.dir, err)
 		}
-		if old.Steps, err = (buildable{}).steps(cfg); err != nil {
-			return err
-		}
-		old.Config = cfg
-		cfg.Name = fmt.Sprintf("%s-%02d", cfg.Name, old.Number)
+		old.Config.Name = fmt.Sprintf("%s-%02d", old.Config.Name, old.Number)
 		if old.State != Stopped {
 			old.State = stateOf(p.Folder(old))
 		}

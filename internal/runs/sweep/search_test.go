@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 )
 
 // problem is a function of settings whose minimum is 0.
@@ -121,11 +122,11 @@ func TestASearchEndsWithItsBudgetAndGoesOn(t *testing.T) {
 		}
 		return result
 	}
-	if r := search(35 * time.Second); len(r.Ranked) != 3 || len(trained) != 3 || r.BestFile == "" {
-		t.Fatalf("%d runs of 10 s in 35 s, ranked %d, best in %q", len(trained), len(r.Ranked), r.BestFile)
+	if r := search(35 * time.Second); len(r.Runs) != 3 || len(trained) != 3 || r.BestFile == "" {
+		t.Fatalf("%d runs of 10 s in 35 s, ranked %d, best in %q", len(trained), len(r.Runs), r.BestFile)
 	}
-	if r := search(55 * time.Second); len(r.Ranked) != 5 || len(trained) != 5 {
-		t.Errorf("%d runs in 55 s, ranked %d, want 5 with the 3 of before", len(trained), len(r.Ranked))
+	if r := search(55 * time.Second); len(r.Runs) != 5 || len(trained) != 5 {
+		t.Errorf("%d runs in 55 s, ranked %d, want 5 with the 3 of before", len(trained), len(r.Runs))
 	}
 	if entries, _ := os.ReadDir(dir); len(entries) < 5 {
 		t.Errorf("the folder has %v", entries)
@@ -133,19 +134,16 @@ func TestASearchEndsWithItsBudgetAndGoesOn(t *testing.T) {
 }
 
 func TestTheSettingThatDecidesIsFound(t *testing.T) {
-	seconds, _ := runs.KeyFigureNamed("seconds")
-	r := &Result{By: seconds}
+	r := &Result{Comparison: &runs.Comparison{Keys: []string{"batch", "rate"}}}
 	for i := range 40 { // only the rate matters; the batch alternates
-		outcome := &runs.Outcome{}
-		outcome.Info.Seconds = float64(i + 1)
-		r.Ranked = append(r.Ranked, Ranked{&Trial{State: Finished, Set: []string{"rate=" + strconv.Itoa(i), "batch=" + strconv.Itoa(i%4)}}, outcome})
+		r.Settings = append(r.Settings, &summary.Setting{Rank: i + 1, Values: map[string]string{"rate": strconv.Itoa(i), "batch": strconv.Itoa(i % 4)}})
 	}
-	got := r.Matters([]string{"batch", "rate"})
+	got := r.Matters()
 	// Four groups of ten neighbours explain 1 − (10² − 1)/(40² − 1) = 0.938 of the variance of 40 ranks; ω² is a little less.
 	if len(got) != 2 || got[0].Key != "rate" || math.Abs(got[0].Share-0.93) > 0.01 || got[1].Share > 0.01 {
 		t.Errorf("%+v", got)
 	}
-	if r.Ranked = r.Ranked[:5]; r.Matters([]string{"rate"}) != nil {
+	if r.Settings = r.Settings[:5]; r.Matters() != nil {
 		t.Error("five runs said something")
 	}
 }

@@ -12,7 +12,7 @@
 //		return err // the same calls continue where these ended
 //	}
 //	if best, ok := result.Best(); ok {
-//		fmt.Println(best.Set, result.BestFile)
+//		fmt.Println(best.Name, result.BestFile)
 //	}
 //
 // A [Plan] is a grid of values, or a number of random samples from values and ranges. The sweep's folder has a run's folder for each combination.
@@ -26,6 +26,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -200,24 +201,29 @@ func grid(settings []setting) (sets [][]string, err error) {
 	return sets, nil
 }
 
-// samples returns n different random combinations. A larger n gives the same first ones.
+// samples returns n different random combinations, each with all listed seeds unless only these vary. A larger n gives the same first ones.
 func samples(settings []setting, n int, seed uint64) ([][]string, error) {
 	if n > maxTrials {
 		return nil, advice.Flagf("--samples", "%d, want at most %d", n, maxTrials)
 	}
 	var sets [][]string
 	seen := map[string]bool{}
-	for try := 0; len(sets) < n; try++ {
+	hasSettings := slices.ContainsFunc(settings, func(s setting) bool { return s.several() && !runs.IsSeed(s.Key) })
+	for try := 0; len(seen) < n; try++ {
 		if try > 100*n+1000 {
-			return nil, advice.Flagf("--samples", "%d, but the values have only %d combinations: use fewer samples, or none for all combinations", n, len(sets))
+			return nil, advice.Flagf("--samples", "%d, but the values have only %d combinations: use fewer samples, or none for all combinations", n, len(seen))
 		}
 		var set []string
 		for i, s := range settings {
 			set = append(set, s.set(s.draw(rng.Uniform(seed, rng.Settings, uint64(try), uint32(i), 0))))
 		}
-		if text := strings.Join(set, "\n"); !seen[text] {
+		repeats := [][]string{set}
+		if hasSettings {
+			repeats = repeat(settings, set)
+		}
+		if text := strings.Join(repeats[0], "\n"); !seen[text] {
 			seen[text] = true
-			sets = append(sets, set)
+			sets = append(sets, repeats...)
 		}
 	}
 	return sets, nil

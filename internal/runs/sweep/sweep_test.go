@@ -17,6 +17,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -234,7 +235,7 @@ func (m *made) train(ctx context.Context, job Job) error {
 		}
 	}
 	info.Steps, info.Finished = job.Trial.Steps, time.Unix(2, 0)
-	evaluation := fmt.Sprintf(`{"nll": %g, "mmd2": 0.1}`, nll)
+	evaluation := fmt.Sprintf(`{"nll": %g, "mmd2": 0.1, "validation": {"rows": 10, "nll": %g}}`, -nll, nll) // The test rows would choose the worst.
 	return errors.Join(w.Close(), os.WriteFile(filepath.Join(job.Dir, "evaluation.json"), []byte(evaluation), 0o600), runlog.WriteRunInfo(job.Dir, info))
 }
 
@@ -278,14 +279,12 @@ func TestSweepGoesOn(t *testing.T) {
 	if want := []int{6, 7, 8, 9, 10, 11, 12}; !slices.Equal(second.trained, want) || !slices.Equal(second.resumed, want[:1]) {
 		t.Errorf("trained %v, of which %v went on; want %v and the first of them", second.trained, second.resumed, want)
 	}
-	winner, found := result.Best()
-	if want := []string{"optimizer.lr=0.01", "train.batch=16"}; !found || !slices.Equal(winner.Set, want) || result.By.Key != "nll" {
-		t.Errorf("the best by %s is %v, want %v by nll", result.By.Key, winner.Set, want)
+	winner := result.TrialOf(result.Settings[0].Runs[0])
+	if want := []string{"optimizer.lr=0.01", "train.batch=16"}; !slices.Equal(winner.Set, want) || result.By.Key != "validation_nll" {
+		t.Errorf("the best by %s is %v, want %v by validation_nll", result.By.Key, winner.Set, want)
 	}
-	if !slices.IsSortedFunc(result.Ranked, func(a, b Ranked) int {
-		x, _ := a.figure(result.By)
-		y, _ := b.figure(result.By)
-		return int(math.Copysign(1, x-y))
+	if !slices.IsSortedFunc(result.Settings, func(a, b *summary.Setting) int {
+		return int(math.Copysign(1, a.Figures[result.By.Key]-b.Figures[result.By.Key]))
 	}) {
 		t.Error("the table is not sorted by its figure")
 	}
@@ -339,23 +338,23 @@ func TestASecondSweepInAFolderIsRefused(t *testing.T) {
 // A training that is worse than half of the others is stopped permanently; one that fails is recorded, and tried again.
 func TestStopEarlyAndFail(t *testing.T) {
 	file, dir := write(t, moons), filepath.Join(t.TempDir(), "sweep")
-	m := &made{quality: func(c *experiment.Config) float64 { return float64(c.Seed) }, before: func(job Job) error {
-		if job.Trial.Config.Seed == 6 {
+	m := &made{quality: func(c *experiment.Config) float64 { return float64(c.Train.Batch) }, before: func(job Job) error {
+		if job.Trial.Config.Train.Batch == 7 {
 			return errors.New("the loss is NaN")
 		}
 		return nil
 	}}
 	states := func(early bool) (out []string) {
-		result, err := open(t, file, dir, "seed=1,2,3,9,0,6").Run(t.Context(), Options{Train: m.train, StopEarly: early})
+		result, err := open(t, file, dir, "train.batch=2,3,4,9,1,7").Run(t.Context(), Options{Train: m.train, StopEarly: early})
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, r := range result.Ranked {
-			out = append(out, fmt.Sprintf("%d %s", r.Config.Seed, r.State))
+		for _, s := range result.Settings {
+			out = append(out, s.Values["train.batch"]+" "+s.Runs[0].State)
 		}
 		return out
 	}
-	want := []string{"0 finished", "1 finished", "2 finished", "3 finished", "9 stopped", "6 failed"}
+	want := []string{"1 finished", "2 finished", "3 finished", "4 finished", "9 stopped", "7 failed"}
 	if diff := cmp.Diff(want, states(true)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -23,12 +24,16 @@ const (
 	baseFile = "base.yaml" // the experiment without the settings
 	bestFile = "best.yaml"
 	lockFile = "lock" // locked while a sweep is running
+	// inputsFolder has the experiment, the data and the network of a sweep from Python. Its dot keeps it out of the pattern for the runs.
+	inputsFolder = ".inputs"
 )
 
 // trialIndex records the settings of every training in the folder. A later sweep of the same experiment in the same folder reuses the trainings
 // that exist, even if its settings are others.
 type trialIndex struct {
 	Trials []*Trial `json:"trials"`
+	// Split has the settings that give all trials the same rows, see [Plan.chooseSplit]. Sweeps of earlier versions have none, and go on without.
+	Split []string `json:"split,omitempty"`
 }
 
 // Open sets the folder of the sweep. It numbers the trials, and reads their progress in earlier sweeps there. It writes nothing. Call it
@@ -40,17 +45,24 @@ func (p *Plan) Open(dir string) error {
 	text, err := files.ReadText(path)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		if entries, err := os.ReadDir(dir); err == nil && slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() != lockFile }) {
+		if entries, err := os.ReadDir(dir); err == nil && slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() != lockFile && e.Name() != inputsFolder }) {
 			return advice.Flagf("--out "+dir, "not empty, and no sweep: use a new folder")
 		}
 	case err != nil:
 		return err
 	default:
+		chosen := b.Split
+		*b = trialIndex{}
 		if err := json.Unmarshal(text, b); err != nil {
 			return fmt.Errorf("%s: %w", path, err)
 		}
 		if err := p.sameBase(); err != nil {
 			return err
+		}
+		for i := 0; i < len(p.Trials) && !slices.Equal(chosen, b.Split); i++ {
+			if err := p.reload(p.Trials[i]); err != nil {
+				return fmt.Errorf("the sweep in %s, with its split: %w", dir, err)
+			}
 		}
 	}
 	for i := range p.Trials {
@@ -172,10 +184,24 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// writeBest writes the experiment of a trial, with only the keys that were set. Training it gives the same result as the trial, bit for bit.
+// removeBest removes the choice of an earlier ranking.
+func (p *Plan) removeBest() error {
+	if err := os.Remove(filepath.Join(p.dir, bestFile)); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return nil
+}
+
+// writeBest writes the experiment of a trial with only the keys that were set, and without the seeds that the sweep varies. If there are
+// none, training it gives the same result as the trial, bit for bit.
 func (p *Plan) writeBest(t *Trial, why string) (string, error) {
-	cfg := t.Config.Clone()
-	cfg.Name = strings.TrimSuffix(cfg.Name, fmt.Sprintf("-%02d", t.Number)) + "-best"
+	set := slices.DeleteFunc(slices.Clone(t.Set), func(s string) bool { return runs.IsSeed(keyOf(s)) && slices.Contains(p.Keys, keyOf(s)) })
+	cfg, err := p.loadTrial(set)
+	if err != nil {
+		return "", err
+	}
+	cfg.Name += "-best"
+	cfg.Backend.Kind = t.Config.Backend.Kind
 	if err := cfg.Rebase(p.dir); err != nil {
 		return "", err
 	}
@@ -184,6 +210,6 @@ func (p *Plan) writeBest(t *Trial, why string) (string, error) {
 		return "", err
 	}
 	path := filepath.Join(p.dir, bestFile)
-	note := fmt.Sprintf("# %s with %s: %s.\n", filepath.Base(p.File), strings.Join(t.Set, ", "), why)
+	note := fmt.Sprintf("# %s with %s: %s.\n", filepath.Base(p.File), cmp.Or(strings.Join(set, ", "), "no changes"), why)
 	return path, runs.WriteFile(path, append([]byte(note), text...))
 }

@@ -3,6 +3,8 @@ package api
 import (
 	"encoding/json"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 )
 
 // Version is the apiVersion of all objects.
@@ -111,6 +113,9 @@ type Experiment struct {
 
 	// Evaluation is absent before the last step, for a sampling, and if the replicas or the coordinators are of a version that only trains.
 	Evaluation *Evaluation `json:"evaluation,omitempty"`
+
+	// Summary has the figures by which `coordinator compare` compares it. It is absent for a sampling.
+	Summary *summary.Run `json:"summary,omitempty"`
 
 	Labels Labels `json:"labels,omitempty"`
 	Note   string `json:"note,omitempty"` // the last note of a user
