@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from ._questions import Filled, fill
     from ._run import Run, open
     from ._samples import Samples
+    from ._study import compare, sweep
     from ._terms import export_term
     from ._work import sample, train
 
@@ -41,11 +42,13 @@ __all__ = [
     "Run",
     "Samples",
     "attach",
+    "compare",
     "export_term",
     "fill",
     "open",
     "sample",
     "submit",
+    "sweep",
     "train",
 ]
 
@@ -62,11 +65,13 @@ _HOMES = {
     "Run": "_run",
     "Samples": "_samples",
     "attach": "_cluster",
+    "compare": "_study",
     "export_term": "_terms",
     "fill": "_questions",
     "open": "_run",
     "sample": "_work",
     "submit": "_cluster",
+    "sweep": "_study",
     "train": "_work",
 }
 

@@ -6,10 +6,12 @@ import contextlib
 import dataclasses
 import json
 import math
+import operator
 import os
 import pathlib
 import shutil
 import time
+from collections.abc import Mapping
 from typing import Any
 
 import numpy as np
@@ -98,7 +100,7 @@ class Job:
         return [record for record in map(json.loads, lines) if "reason" not in record]  # events have a reason
 
     def cancel(self) -> None:
-        """Ends the job after a last checkpoint, which `export` downloads, and returns when it has ended. `resume=True` continues it."""
+        """Ends the job after a last checkpoint, which `export` downloads, and returns when it has ended. `resume` continues it."""
         if self._status().done:
             return
         try:
@@ -106,6 +108,30 @@ class Job:
         except _program.KelvinError:
             if not self._status().done:  # else it has ended in another way meanwhile
                 raise
+
+    def pause(self) -> None:
+        """Saves a checkpoint and frees the replicas, and returns when the job is paused. `resume` continues it with the same results."""
+        self._status()
+        self._connection.run("pause", self.name, "--wait")
+
+    def resume(self, *, steps: int | None = None, **sections: Mapping[str, Any]) -> None:
+        """Continues a job that is paused, cancelled or failed from its last checkpoint, and a completed one with other settings.
+
+        steps and sections are as in `kelvin.train`: job.resume(steps=6000, optimizer={"lr": 1e-3}). A setting that cannot change during a
+        training, such as the size of the network, raises KelvinError and leaves the job as it is.
+        """
+        changes = {} if steps is None else {"train.steps": steps}
+        for section, keys in sections.items():
+            changes |= {f"{section}.{key}": value for key, value in keys.items()} if isinstance(keys, Mapping) else {section: keys}
+        self._status()
+        flags = [f"--set={key}={json.dumps(value, default=_experiment.plain)}" for key, value in changes.items()]
+        self._connection.run("resume", self.name, *flags)
+        self._stopped = False
+
+    def scale(self, replicas: int) -> None:
+        """Sets the most replicas that the job takes, up to its number of shards; 0 is one for each. Its results do not change."""
+        self._status()
+        self._connection.run("scale", self.name, f"--replicas={operator.index(replicas)}")
 
     def wait(self, timeout: float | None = None) -> Run:
         """Waits until the job is completed, downloads it and returns its Run, with the warnings of `kelvin.train`.

@@ -195,3 +195,29 @@ def test_resume_compares_the_network_of_a_job(cluster):
     assert submit(0, jnp.tanh) == submit(1, jnp.tanh) == ""
     with pytest.raises(ValueError, match="the network differs"):
         submit(0, jnp.cos)
+
+
+def test_a_study_on_three_replicas_has_the_table_of_one_machine(cluster):
+    pandas = pytest.importorskip("pandas")
+    subprocess.run([SCRIPT, "replicas", "3"], check=True)
+    settings = {"loss.kind": ["parallel_tempering_cd", "score_matching", "denoising_score_matching"], "seed": [1, 2]}
+    study = {key: SMALL[key] for key in ("model", "backend", "evaluate")} | {"settings": settings, "steps": 10}
+    here, there = kelvin.sweep(X, out="here", **study), kelvin.sweep(X, out="there", cluster="local", **study)
+    assert here["rank"].tolist() == [1, 2, 3]
+    for table in there, kelvin.compare("there-*", cluster="local"):
+        pandas.testing.assert_frame_equal(*(t.filter(regex="^(?!seconds|runs)") for t in (here, table)), check_exact=True)
+
+
+def test_a_job_is_paused_scaled_and_resumed_with_other_settings(cluster):
+    job = kelvin.submit(X, steps=ENDLESS, cluster="local", **SMALL)
+    subprocess.run([os.environ["KELVIN_TEST_PROGRAM"], "wait", job.name, "--for", "running"], check=True)
+    job.pause()
+    paused = job.status
+    assert paused.phase == "paused"
+    job.scale(1)
+    with pytest.raises(kelvin.KelvinError, match="cannot change"):
+        job.resume(model={"hidden": [9]})
+    job.resume(steps=paused.step + 20, optimizer={"lr": 1e-4})
+    info = json.loads(pathlib.Path(job.wait().folder, "run.json").read_text())
+    assert info["steps"] == paused.step + 20 and job.status.details["replicas"] == 1
+    assert "optimizer.lr" in {change["key"] for change in info["changes"]}

@@ -1,0 +1,66 @@
+"""Sweeps and comparisons on one machine."""
+
+import inspect
+import io
+import pathlib
+
+import kelvin
+import numpy as np
+import pytest
+from kelvin import _program
+
+pandas = pytest.importorskip("pandas")
+pytestmark = [pytest.mark.usefixtures("real_program"), pytest.mark.filterwarnings("ignore::kelvin.KelvinWarning")]
+
+X = np.random.default_rng(0).normal([1, -2], [0.5, 2], (400, 2))
+SMALL = {
+    "model": {"hidden": [8], "base": "gaussian"},
+    "tempering": {"rungs": 3, "chains": 8},
+    "backend": {"kind": "go"},
+    "evaluate": {"samples": 64, "scans": 20, "measure": 20, "figures": False},
+    "steps": 10,
+}
+
+
+def test_sweep_takes_the_arguments_of_train():
+    sweep = inspect.signature(kelvin.sweep).parameters
+    for name, parameter in inspect.signature(kelvin.train).parameters.items():
+        assert name == "callback" or (sweep[name].kind, sweep[name].default) == (parameter.kind, parameter.default)
+
+
+def test_a_sweep_averages_its_seeds_and_goes_on():
+    table = kelvin.sweep(X, settings={"optimizer.lr": [0.001], "train.batch": [8, 16], "seed": [1, 2]}, out="study", **SMALL)
+    assert table["rank"].tolist() == [1, 2] and sorted(table["train.batch"]) == [8, 16] and table["seeds"].tolist() == [2, 2]
+    assert table["validation_nll"].is_monotonic_increasing and table.attrs["lead"]["difference"] == table["validation_nll"].diff()[1]
+    a, b = (kelvin.open(folder).evaluation for folder in table["runs"][0])
+    assert a["checksum"] == b["checksum"]
+    assert table["nll"][0] == pytest.approx((a["nll_data_units"] + b["nll_data_units"]) / 2)
+    assert table["nll_seed_err"][0] == pytest.approx(abs(a["nll"] - b["nll"]) / 2)
+    assert "seed" not in pathlib.Path("study/best.yaml").read_text()
+    _program.run("config", "validate", "study/best.yaml")
+
+    pandas.testing.assert_frame_equal(kelvin.compare("study"), table)
+    written = pandas.read_csv(io.StringIO(_program.run("compare", "study", "-o", "csv")))
+    pandas.testing.assert_frame_equal(written.drop(columns="runs"), table.drop(columns="runs"), check_dtype=False)
+
+    with pytest.raises(FileExistsError):
+        kelvin.sweep(X, settings={"seed": [1, 2]}, out="study", **SMALL)
+    with pytest.raises(ValueError, match="other data"):
+        kelvin.sweep(X + 1, settings={"seed": [1, 2]}, out="study", resume=True, **SMALL)
+    more = kelvin.sweep(X, settings={"optimizer.lr": [0.001], "train.batch": [8, 16, 32], "seed": [1, 2]}, out="study", resume=True, **SMALL)
+    assert len(more) == 3 and set(table["seconds"]) < set(more["seconds"])
+
+
+def test_a_refused_sweep_leaves_its_folder_free():
+    with pytest.raises(kelvin.KelvinError, match="did you mean"):
+        kelvin.sweep(X, settings={"optimizer.lrr": [0.1, 0.2]}, out="refused", **SMALL)
+    assert not list(pathlib.Path("refused").iterdir())
+
+
+def test_figures_are_in_the_units_of_the_data():
+    """Standardised rows and their thousandfold are the same training."""
+    small, large = (kelvin.train(scale * X, read={"standardise": True}, **SMALL) for scale in (1, 1024))
+    table = kelvin.compare([small, large])
+    assert table["sliced_w2"][1] / table["sliced_w2"][0] == pytest.approx(1024, rel=1e-3)
+    assert table["nll"].diff()[1] == pytest.approx(2 * np.log(1024), abs=1e-3)
+    assert table["rank"].isna().all() and "other rows" in table.attrs["notes"][0]
