@@ -122,3 +122,18 @@ func (e Evaluator) stillImproving(ev *Evaluation) (none advice.Finding) {
 	return advice.Warnf(codeImproving, "the training ended while it still improved: test rows gained %.2f ± %.2f nats from step %d to %d",
 		g.Nats, g.StdErr, g.Since, ev.Step).With(". To continue it, train again with ", longer)
 }
+
+// unlessRowsStillGain returns the remedies that replace more steps of a plain energy; nil if held-out rows still gain, or are generated.
+func (e Evaluator) unlessRowsStillGain(ev *Evaluation) remedies {
+	const checks, negligibleGain = 12, 0.01
+	c, g := e.Config, ev.LateGain
+	switch {
+	case g != nil && g.Nats > g.StdErr && (g.Nats > negligibleGain || ev.Step <= shortSteps):
+		return nil
+	case g != nil:
+		return remedies{advice.Say("more rows than %d", e.Data.N()), advice.Say("another network, since the second half of the training hardly made held-out rows more likely")}
+	case e.Kind() == model.Plain && c.Data.Path != "" && c.Train.Patience == 0 && !e.NoLaw && !e.HasShortRunLoss():
+		return remedies{advice.Set("evaluate.every", max(1, ev.Step/checks)).Explain("which shows whether held-out rows still gain")}
+	}
+	return nil
+}

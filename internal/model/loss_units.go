@@ -10,9 +10,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
 // This file takes the units of the rows out of the losses that compare gradients; docs/decisions/051-plain-recipe.md has the reasons.
+
+// noiseOfModes limits the default σ of denoising, in widths of the modes, so that it does not blur narrow ones.
+const noiseOfModes = 0.2
 
 // whitenLoss shows the rows and the energy to the loss of the section in whitened coordinates, if the experiment asks for that. Noise of a
 // stated width stays in the units of the rows, and its loss only gets a factor. Its errors include those of [plainRecipe.checkLoss].
@@ -37,18 +41,23 @@ func (wh whitener) whitenLoss() error {
 			loss.StatedNoise = "smoothing"
 		}
 	case losses.DenoisingScoreMatching:
+		sigma := findLargestNoise(cfg.Loss.WithDefaults())
 		if cfg.StatesNoise() {
 			loss.Frame = nil
-			loss.Antithetic = findLargestNoise(cfg.Loss) < smallNoise*measureModeWidth(q)
+			loss.Antithetic = sigma < smallNoise*measureModeWidth(q)
 			width = float64(float32(stat.GeometricMean(columns.Std, nil)))
+		} else {
+			sigma = min(sigma, float64(float32(noiseOfModes*measureModeWidth(q)/loss.Frame.Width())))
+			l.Sigma, err = schedules.Constant(sigma).Build()
+			loss.Loss = l
 		}
 		if l.Weighted {
-			width /= findLargestNoise(cfg.Loss.WithDefaults())
+			width /= sigma
 		}
 	}
 	loss.Factor = width * width
 	m.data.Loss, m.data.Frame = loss, loss.Frame
-	return nil
+	return err
 }
 
 // findTemperature returns the τ for which a loss fits exp(−E/τ) to the rows; 0 if it has none.

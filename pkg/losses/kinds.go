@@ -102,7 +102,7 @@ func builtIn() []Kind {
 	}
 	sigma := func(doc string) KindParam {
 		return KindParam{Key: "sigma", Doc: doc + "; a number or a schedule over training steps", Value: schedules.Constant(0.1),
-			Default: "0.1; in the recipe of plain energies, 0.1 in whitened coordinates"}
+			Default: "0.1; in the recipe of plain energies, at most 0.1 in whitened coordinates"}
 	}
 	path := func(coupling string) []KindParam {
 		return []KindParam{

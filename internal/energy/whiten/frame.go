@@ -1,6 +1,7 @@
 package whiten
 
 import (
+	"math"
 	"slices"
 
 	. "github.com/gomlx/gomlx/core/graph"
@@ -23,6 +24,7 @@ type Frame struct {
 	// W and its inverse: [dim·dim], or their diagonals, [dim].
 	forward, back []float64
 	temperature   float64
+	width         float64
 }
 
 // NewFrame returns the frame that whitens a mixture of some coordinates. An energy E appears in it as temperature·E, for a loss that fits
@@ -30,8 +32,10 @@ type Frame struct {
 func NewFrame(q *models.NormalMixture, in domain.Coordinates, temperature float64) *Frame {
 	rank := q.Dim()
 	mean, matrix := q.Whitening()
-	root := flat.FitWhitened(q, 0, nil).Factor(rank)
+	shape := flat.FitWhitened(q, 0, nil)
+	root := shape.Factor(rank)
 	f := &Frame{mean: backend.Single(in.Embed(mean)), forward: in.Expand(matrix, 0), back: backend.Single(root), temperature: temperature}
+	f.width = math.Exp(shape.LogVolume(rank) / float64(rank))
 	if in.Constraints() == 0 {
 		return f
 	}
@@ -46,6 +50,9 @@ func NewFrame(q *models.NormalMixture, in domain.Coordinates, temperature float6
 	}
 	return f
 }
+
+// Width returns the geometric mean of the lengths that the unit vectors of z have in the coordinates of the mixture.
+func (f *Frame) Width() float64 { return f.width }
 
 // multiply returns the product of a matrix, [dim·dim] or its diagonal, with a vector [dim].
 func multiply(matrix, v []float64) []float64 {
