@@ -172,6 +172,9 @@ func (e Evaluator) moreLearning(ev *Evaluation) remedies {
 	if c.Train.KeepLatest && ev.Kept != nil && (*ev.Kept < ev.Step || ev.Step < e.Steps && ev.Step%max(1, c.Evaluate.Every) == 0) {
 		return remedies{advice.Say("more rows than %d", e.Data.N()), advice.Say("another network, since further steps did not make held-out rows more likely")}
 	}
+	if r := e.unlessRowsStillGain(ev); r != nil {
+		return r
+	}
 	r := remedies{advice.More("train.steps", e.Steps)}
 	if c.Train.Epochs > 0 {
 		r[0] = advice.More("train.epochs", c.Train.Epochs)

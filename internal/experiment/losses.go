@@ -24,16 +24,54 @@ func (c *Config) learnsWithoutLadder() bool {
 		return false
 	case c.transport() || c.Model.IsField() || c.Model.Base == "none" || cmp.Or(c.Tempering.Path, "linear") != "linear":
 		return false
+	case l.Kind == energyMatching && s.IsFlow():
+		return l.EpsilonMax == nil || *l.EpsilonMax > 0
 	case s.Kind != "" && !(samplers.Config{Kind: s.Kind, Test: s.Test}).WithDefaults().Adjusted():
 		return false
-	case l.Kind == energyMatching: // Without its contrastive part it learns only a flow.
-		return !l.LambdaCD.IsConstant(0) && (l.EpsilonMax == nil || *l.EpsilonMax > 0) && !(s.Kind == "" && c.hasKeysOfFlow())
+	case l.Kind == energyMatching: // At a temperature of 0 it has no distribution.
+		return l.EpsilonMax == nil || *l.EpsilonMax > 0
 	case l.Chains() || c.comparesGradients() || l.Kind == customLoss:
 		return true
 	}
 	added, err := l.Over(1).Build() // a kind of a program
 	_, hasTemperature := added.(losses.Tempered)
 	return err == nil && !hasTemperature
+}
+
+// learnsOnlyFlow reports whether the loss is energy matching without its contrastive part, whose energy is no log density yet.
+func (c *Config) learnsOnlyFlow() bool {
+	return c.Loss.Kind == energyMatching && c.Loss.LambdaCD.IsConstant(0)
+}
+
+// runsLongChains reports whether each step of the loss runs a long chain for every row.
+func (c *Config) runsLongChains() bool { return c.Loss.Kind == energyMatching && !c.learnsOnlyFlow() }
+
+// fillForLoss sets what a loss needs otherwise than the rest of the recipe has it.
+func (c *Config) fillForLoss() {
+	if !c.followsPlainRecipe() {
+		return
+	}
+	if c.flowsByDefault() && (c.learnsOnlyFlow() || c.hasKeysOfFlow()) {
+		fill(c, "sampler.kind", &c.Sampler.Kind, "flow")
+	}
+	if c.Sampler.IsFlow() { // It could not sample a blend.
+		fill(c, "model.base", &c.Model.Base, flatBase)
+	}
+	if c.learnsOnlyFlow() {
+		fill(c, "train.patience", &c.Train.Patience, 0)
+	}
+	if c.Loss.Kind == energyMatching { // Its coupling takes the cube of the rows.
+		c.fillBatch(usualBatch)
+	}
+}
+
+// fillTargetAccept lets the step size of chains adapt without a ladder too.
+func (c *Config) fillTargetAccept() {
+	s := samplers.Config{Kind: cmp.Or(c.Sampler.Kind, "mala")}
+	isOneRung := c.Tempering.Rungs == 1 || c.Loss.Negatives() != losses.NegativesTempered
+	if c.Loss.Chains() && isOneRung && c.CheckRecipe().IsPlain && (s.Kind == "mala" || s.Kind == "hmc") {
+		fill(c, "sampler.target_accept", &c.Sampler.AcceptTarget, new(s.WithDefaults().TargetAccept()))
+	}
 }
 
 // hasKeysOfFlow reports whether the section sampler has keys that chains do not read.
@@ -50,7 +88,7 @@ func (c *Config) comparesGradients() bool {
 
 // hasKnownScale reports whether the loss is about as large as a log-likelihood, so that the prior and the search can be weighed against it.
 func (c *Config) hasKnownScale() bool {
-	return slices.Contains([]string{temperedCD, plainPCD, plainCD}, c.Loss.Kind) || c.comparesGradients()
+	return slices.Contains([]string{temperedCD, plainPCD, plainCD}, c.Loss.Kind) || c.comparesGradients() && !c.learnsOnlyFlow()
 }
 
 // WhitensLoss reports whether the loss of the section sees the rows and the energy in whitened coordinates. That of SGD is left as it

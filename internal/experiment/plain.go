@@ -87,6 +87,7 @@ func (c *Config) fillPlainModel() {
 	if !c.hasBuffer() && !c.followsPlainRecipe() || c.likeTorchEBM() {
 		return
 	}
+	c.fillForLoss()
 	c.fillOneRung()
 	if chains := c.Tempering.Chains; chains > 0 && c.countTermsOfNegatives() > 0 {
 		fill(c, "train.batch", &c.Train.Batch, chains)
@@ -98,6 +99,7 @@ func (c *Config) fillPlainModel() {
 		c.fillPhysical()
 		c.fillReference()
 		c.fillBlocksOfPotential()
+		c.fillTargetAccept()
 	}
 	if c.CheckRecipe().IsPlain {
 		c.fillBudget(plainBudget)
@@ -133,9 +135,6 @@ func (c *Config) fillOneRung() {
 	}
 	fill(c, "tempering.rungs", &c.Tempering.Rungs, max(1, len(c.Tempering.Betas)))
 	fill(c, "tempering.reference", &c.Tempering.Reference, mixtureReference)
-	if c.Loss.Chains() { // Without a ladder the step size would be fixed, and the number of steps cannot follow the lag.
-		fill(c, "sampler.target_accept", &c.Sampler.AcceptTarget, new(samplers.Config{Kind: kind}.WithDefaults().TargetAccept()))
-	}
 }
 
 // fillScaling standardises rows that are too far from 0 for float32, if an untrained dense network reads them as they are, and no key is in
@@ -255,6 +254,9 @@ func (c *Config) usualLength() int {
 	}
 	if c.discrete() {
 		return budgetOfSites
+	}
+	if c.runsLongChains() {
+		return shortestBudget
 	}
 	rows, weights := c.sizeOf(c.Data).countEffectiveRows(), c.numWeights()
 	// With more weights than rows, a network under the prior memorises them sooner than the checks notice.

@@ -65,14 +65,15 @@ func TestEveryLossHasTheSameBitsOnReplicasAndAfterAResume(t *testing.T) {
 		if strings.Contains(loss, "divergence") || strings.Contains(loss, "_cd") {
 			split = "tempering.split=3"
 		}
-		cfg := loadOnRows(t, rows, dim, loss, split, "model.hidden=[24]", "train.batch=24", "evaluate.every=2", "evaluate.check_scans=2", "optimizer.lr=0.01")
+		sets := []string{loss, split, "model.hidden=[24]", "train.batch=24", "evaluate.every=2", "evaluate.check_scans=2", "optimizer.lr=0.01"}
+		cfg := loadOnRows(t, rows, dim, sets...)
 		if cfg.Optimizer.Kind != "soap" || cfg.Train.ScorePrior == 0 || cfg.Train.SearchPoints == 0 || cfg.Optimizer.EMA == 0 || cfg.Train.Patience == 0 {
 			t.Fatalf("%s: optimizer %+v, train %+v: want the whole recipe", loss, cfg.Optimizer, cfg.Train)
 		}
 		train := func(dir string, replicas, steps int) string {
-			o, own := options(dir), cfg.Clone()
-			o.Replicas, o.StartOrResume, own.Train.Steps = replicas, true, steps
-			s, err := Train(t.Context(), own, o)
+			o := options(dir)
+			o.Replicas, o.StartOrResume = replicas, true
+			s, err := Train(t.Context(), loadOnRows(t, rows, dim, append(sets, fmt.Sprint("train.steps=", steps))...), o)
 			if err != nil {
 				t.Fatalf("%s: %v", loss, err)
 			}
