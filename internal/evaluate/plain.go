@@ -44,13 +44,10 @@ func (e plainRecipe) whyNoLikelihood() string {
 	return ""
 }
 
-// maxQuadratureDim is the largest dimension in which log Z is computed on a grid.
-const maxQuadratureDim = 2
-
 // hasQuadrature reports whether a grid can cover the states.
 func (e Evaluator) hasQuadrature() bool {
 	states := model.DomainOf(e.Model)
-	return e.Data.Dim <= maxQuadratureDim && (states == nil || states.Compact())
+	return e.Data.Dim <= model.MaxQuadratureDim && (states == nil || states.Compact())
 }
 
 func (e plainRecipe) directLikelihood(_ context.Context, _ *backend.Backend, _ model.Snapshot, ev *Evaluation, l engine.Learner, _ float64) error {

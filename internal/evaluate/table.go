@@ -53,7 +53,7 @@ func (e tableRecipe) cost() chainCost {
 // peaks that are much narrower than the data.
 func (e tableRecipe) integrable() bool {
 	const finestOnGrid = 0.02 // standard deviations of a column
-	if e.model.Data.Dim > maxQuadratureDim || e.model.Mixture.Discrete != nil || e.model.Table().Rules() != nil || e.model.Table().Transform().Corrected() {
+	if e.model.Data.Dim > model.MaxQuadratureDim || e.model.Mixture.Discrete != nil || e.model.Table().Rules() != nil || e.model.Table().Transform().Corrected() {
 		return false
 	}
 	whole, narrowest := e.model.Mixture.Moments().Std, math.Inf(1)
