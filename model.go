@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"slices"
 	"sync/atomic"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
@@ -203,14 +204,26 @@ func (m *Model) Energy(ctx context.Context, rows [][]float64) (energy []float64,
 }
 
 // LogProb returns the log density of each row in the units of the data, in nats; for a row with NaN, that of its known numbers. The error is
-// [ErrNoLogZ], with the reason, unless a reliable log Z was measured on these weights.
+// [ErrNoLogZ], with the reason, unless a reliable log Z was measured on these weights. A flow needs none, but complete rows. With more than 64
+// numbers in a row its results are estimates, whose errors [Model.FlowLogProb] gives.
 func (m *Model) LogProb(ctx context.Context, rows [][]float64) (logP []float64, err error) {
 	return m.score(ctx, rows, query.ScoreRequest{LogProb: true}, func(s *query.Scores) []float64 { return s.LogProb })
 }
 
+// FlowLogProb is [Model.LogProb] for a flow, with the standard error of each row in nats, which is nil if the results are exact. label is the
+// name or the number of a class, for log p(x | label); with "" the labels have the shares that they have among the training rows.
+func (m *Model) FlowLogProb(ctx context.Context, rows [][]float64, label string) (logP, stdErr []float64, err error) {
+	logP, err = m.score(ctx, rows, query.ScoreRequest{LogProb: true, Product: query.Product{Label: given(label)}}, func(s *query.Scores) []float64 {
+		stdErr = s.StdErr
+		return s.LogProb
+	})
+	return logP, stdErr, err
+}
+
 // Export writes the whole model to an ONNX file for other runtimes, as `coordinator params export` does. Its input x has any number of rows
-// in the units of the data. Its outputs are log_prob and energy, or without a reliable log Z only the energy: hasLogProb says which. A model
-// that is no plain energy of real numbers is refused, with the reason no_export.
+// in the units of the data. Its outputs are log_prob and energy, or without a reliable log Z only the energy: hasLogProb says which. The
+// file of a vector field maps x, t and any labels y to the velocity. Other models than these and plain energies of real numbers are refused,
+// with the reason no_export.
 func (m *Model) Export(ctx context.Context, path string) (hasLogProb bool, err error) {
 	return m.export(ctx, path, false)
 }
@@ -223,7 +236,7 @@ func (m *Model) ExportWithGradient(ctx context.Context, path string) (hasLogProb
 func (m *Model) export(ctx context.Context, path string, withGradient bool) (hasLogProb bool, err error) {
 	return ask(ctx, m, func(q *query.Model) (bool, error) {
 		file, err := q.Export(ctx, path, withGradient)
-		return err == nil && file.LogZDoubt == nil, err
+		return err == nil && slices.Contains(file.Outputs, "log_prob"), err
 	})
 }
 

@@ -24,6 +24,7 @@ type energiesRequest struct {
 	pointsRequest
 	out      string
 	contexts string
+	label    string
 	effort   effortFlags
 	asked    query.ScoreRequest
 	ranking  rankingFlags
@@ -52,6 +53,9 @@ also makes a row look unusual for not having a frequent value, such as 0.
 A row with empty cells or NaN gets the energy of its known cells, -log ∫ exp(-E) over the others, and their number in gaps; it
 has no score. --odd-cells adds odd_column, odd_value, odd_expected and odd_score: by how many nats the rest
 of the row makes that value less likely. --classes adds class, the likeliest one, and p_CLASS for each.
+
+The energy of a flow is -log p, by its divergence, and needs complete rows. With more than 64 numbers in a row it is an estimate,
+whose standard error is in std_err [n]. Labels have the shares of the training rows, unless --label names one.
 
 A conditional model gives E(y | x). Its contexts x are in --contexts, or else beside y in POINTS. --log-prob then measures
 log Z(x) of each context as ` + "`coordinator predict`" + ` does, and adds log_z and log_z_error [n].
@@ -84,6 +88,7 @@ func (r *energiesRequest) bind(cmd console.Call) {
 	f.BoolVar(&r.asked.OddCells, "odd-cells", false, "name the cell of each row that is least likely given the others, with the value that was expected")
 	f.BoolVar(&r.asked.Classes, "classes", false, "write p(class | x) too, for a run whose rows have labels")
 	f.StringVar(&r.contexts, "contexts", "", "`file` with a context for each point, or one for all, for a conditional model (default: those in POINTS)")
+	f.StringVar(&r.label, "label", "", "`class` of all points, for p(x | class) of a flow with labels")
 	r.effort.add(cmd)
 	r.ranking.add(cmd)
 }
@@ -111,6 +116,9 @@ func (r *energiesRequest) evaluate(cmd console.Call) (_ *energySummary, err erro
 	r.asked.ForRanking = r.ranking.top > 0 || r.ranking.labels != ""
 	if r.asked.Product, err = r.product.read(cmd, s.Model); err != nil {
 		return nil, err
+	}
+	if r.label != "" {
+		r.asked.Product.Label = &r.label
 	}
 	if err := r.addContexts(cmd, s.Model); err != nil {
 		return nil, err
@@ -170,6 +178,9 @@ func writeScores(path string, s *query.Scores) error {
 	}
 	if s.LogProb != nil {
 		add("log_prob", s.LogProb)
+	}
+	if s.StdErr != nil {
+		add("std_err", s.StdErr)
 	}
 	if in := s.Integrals; in != nil {
 		add("log_z", in.LogZ)
@@ -335,6 +346,8 @@ type energySummary struct {
 	LogZDoubt   string   `json:"log_z_doubt,omitempty"`   // with despite_doubt in a session: a template, as that of an error
 	MeanLogProb *float64 `json:"mean_log_prob,omitempty"` // with --log-prob, of the same rows as Mean, if it is finite
 
+	MeanStdErr *float64 `json:"mean_std_err,omitempty"` // of the same rows, if their energies are estimates
+
 	Contexts *contextsSummary `json:"contexts,omitempty"` // with --log-prob of a conditional model
 
 	ROCArea       *float64    `json:"roc_area,omitempty"`        // with --labels; of the outlier scores if there are any
@@ -357,7 +370,7 @@ func summarise(c advice.Caller, p *query.Scores, out string) *energySummary {
 		s.LogZDoubt = c.RestateError(spellTemplate(c, p.LogZDoubt.Message), p.LogZDoubt)
 	}
 	var energies []float64
-	var logProb float64
+	var logProb, stdErr float64
 	for i, v := range p.Energy {
 		if math.IsNaN(v) || math.IsInf(v, 0) {
 			s.NotFinite++
@@ -368,6 +381,9 @@ func summarise(c advice.Caller, p *query.Scores, out string) *energySummary {
 			if p.LogProb != nil {
 				logProb += p.LogProb[i]
 			}
+			if p.StdErr != nil {
+				stdErr += p.StdErr[i]
+			}
 		}
 	}
 	if len(energies) == 0 {
@@ -375,6 +391,9 @@ func summarise(c advice.Caller, p *query.Scores, out string) *energySummary {
 	}
 	if p.LogProb != nil {
 		s.MeanLogProb = finite(logProb / float64(len(energies)))
+	}
+	if p.StdErr != nil {
+		s.MeanStdErr = finite(stdErr / float64(len(energies)))
 	}
 	d := (&datasets.Dataset{Dim: 1, Rows: energies}).Describe()
 	s.Mean, s.Std, s.Least, s.Largest = &d.Mean[0], &d.Std[0], &d.Least[0], &d.Largest[0]
@@ -394,6 +413,11 @@ func (s *energySummary) print(w io.Writer) error {
 	}
 	if s.MeanLogProb != nil {
 		if err := console.Printf(w, "mean log density %.5g nats\n", *s.MeanLogProb); err != nil {
+			return err
+		}
+	}
+	if s.MeanStdErr != nil {
+		if err := console.Printf(w, "the divergence of the flow is estimated: a row has a standard error of about %.2g nats, see std_err\n", *s.MeanStdErr); err != nil {
 			return err
 		}
 	}

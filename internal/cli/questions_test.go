@@ -61,19 +61,22 @@ var recipes = []recipe{
 		map[string]query.Code{"range": query.NoRanges, "outliers": query.NoOutlierScores}},
 	{runKind{name: "flow", withoutChains: true, format: "csv", cells: 2, noise: 0.15, steps: 20,
 		experiment: "model: {kind: field_mlp, hidden: [8]}\nloss: {kind: flow_matching}\nsampler: {kind: flow}"},
+		map[string]query.Code{"given": query.NoDensity, "range": query.NoDensity, "outliers": query.NoOutlierScores,
+			"odd cells": query.NoEnergy, "fill": query.NoDensity, "mutants": query.NoSequences, "contacts": query.NoSequences}},
+	{runKind{name: "equilibrium matching", withoutChains: true, format: "csv", cells: 2, noise: 0.15, steps: 20,
+		experiment: "model: {kind: field_mlp, hidden: [8]}\nloss: {kind: equilibrium_matching}\nsampler: {kind: flow}"},
 		map[string]query.Code{"given": query.NoDensity, "range": query.NoDensity, "energy": query.NoEnergy, "log_prob": query.NoLogZ, "outliers": query.NoOutlierScores,
 			"odd cells": query.NoEnergy, "fill": query.NoDensity, "mutants": query.NoSequences, "contacts": query.NoSequences}},
 	{runKind{name: "conditional", format: "csv", cells: 3, noise: 0.15, data: ", context: [c2]", steps: 10, experiment: "model: {hidden: [8]}"},
 		conditionalRefusals(nil)},
 	{runKind{name: "conditional flow", withoutChains: true, format: "csv", cells: 3, noise: 0.15, data: ", context: [c2]", steps: 20,
 		experiment: "model: {kind: field_mlp, hidden: [8]}\nloss: {kind: flow_matching}\nsampler: {kind: flow, steps: 4}"},
-		conditionalRefusals(map[string]query.Code{"energy in contexts": query.NoEnergy, "log_prob in contexts": query.NoEnergy, "log Z of contexts": query.NoEnergy,
-			"ladders of contexts": query.InvalidOption})},
+		conditionalRefusals(map[string]query.Code{"ladders of contexts": query.InvalidOption})},
 }
 
 // conditionalRefusals returns what every conditional model refuses, and some more.
 func conditionalRefusals(more map[string]query.Code) map[string]query.Code {
-	refuses := map[string]query.Code{"sample": query.NeedsContext, "quick": query.NeedsContext, "energy": query.NeedsContext, "log_prob": query.NeedsContext,
+	refuses := map[string]query.Code{"sample": query.NeedsContext, "noise": query.NeedsContext, "quick": query.NeedsContext, "energy": query.NeedsContext, "log_prob": query.NeedsContext,
 		"given": query.IsConditional, "range": query.IsConditional, "outliers": query.IsConditional, "odd cells": query.IsConditional, "fill": query.IsConditional,
 		"mutants": query.NoSequences, "contacts": query.NoSequences}
 	maps.Copy(refuses, more)
@@ -83,6 +86,7 @@ func conditionalRefusals(more map[string]query.Code) map[string]query.Code {
 // questioned is a run with the rows that it is asked about, of which the last lacks its second cell.
 type questioned struct {
 	dir, rowsFile, contextsFile string
+	startsFile                  string      // with the complete rows
 	contexts                    [][]float64 // one for each row
 	rows                        [][]float64
 	first                       string // the first cell of the last row, as text
@@ -101,6 +105,8 @@ func newQuestioned(t *testing.T, r *featureRun) *questioned {
 		}
 	}
 	must(t, runs.WriteArrays(q.rowsFile, []datasets.Array{{Name: "x", Shape: []int{len(q.rows), len(q.rows[0])}, Data: slices.Concat(q.rows...)}}))
+	q.startsFile = filepath.Join(t.TempDir(), "starts.npz")
+	must(t, runs.WriteArrays(q.startsFile, []datasets.Array{{Name: "x", Shape: []int{2, len(q.rows[0])}, Data: slices.Concat(q.rows[:2]...)}}))
 	q.contexts, q.contextsFile = [][]float64{{0}, {1}, {0.5}}, filepath.Join(t.TempDir(), "contexts.npz")
 	must(t, runs.WriteArrays(q.contextsFile, []datasets.Array{{Name: "x", Shape: []int{len(q.contexts), 1}, Data: slices.Concat(q.contexts...)}}))
 	return q
@@ -122,7 +128,7 @@ func (q *questioned) given() []float64 {
 // question is a row of TestEveryQuestion.
 type question struct {
 	name string
-	// command has ROWS and CONTEXTS for their files and FIRST for the given value. result names an array or a column of its file, or a key
+	// command has ROWS, STARTS and CONTEXTS for their files and FIRST for the given value. result names an array or a column of its file, or a key
 	// of its JSON.
 	command, result string
 	library         func(context.Context, *kelvin.Model, *questioned) ([]float64, error)
@@ -190,6 +196,11 @@ var questions = []question{
 	{name: "quick", command: "sample --samples 16 --seed 7 --quick", result: "x", python: "run.sample(16, seed=7, quick=True)",
 		library: func(ctx context.Context, m *kelvin.Model, _ *questioned) ([]float64, error) {
 			return sampled(m.Sample(ctx, 16, kelvin.WithSeed(7), kelvin.WithQuick()))
+		}},
+	{name: "noise", command: "sample --samples 2 --seed 7 --starts STARTS --set sampler.reverse=true", result: "x",
+		python: "run.sample(2, seed=7, starts=x[:2], sampler={'reverse': True})",
+		library: func(ctx context.Context, m *kelvin.Model, q *questioned) ([]float64, error) {
+			return sampled(m.Sample(ctx, 2, kelvin.WithSeed(7), kelvin.WithStarts(q.rows[:2]), kelvin.WithSet("sampler.reverse=true")))
 		}},
 	{name: "given", command: "sample --samples 16 --seed 7 --given 1=FIRST", result: "x", python: "run.sample(16, seed=7, given={0: 'FIRST'})",
 		library: func(ctx context.Context, m *kelvin.Model, q *questioned) ([]float64, error) {
@@ -260,7 +271,7 @@ type reply struct {
 func (q *questioned) byCommand(t *testing.T, asked question) reply {
 	args := append(strings.Fields(asked.command), "--run", q.dir, "--errors", "json")
 	for i := range args {
-		args[i] = strings.NewReplacer("ROWS", q.rowsFile, "CONTEXTS", q.contextsFile, "FIRST", q.first).Replace(args[i])
+		args[i] = strings.NewReplacer("ROWS", q.rowsFile, "STARTS", q.startsFile, "CONTEXTS", q.contextsFile, "FIRST", q.first).Replace(args[i])
 	}
 	out := filepath.Join(t.TempDir(), "out.npz")
 	switch args[0] {
@@ -413,7 +424,7 @@ func TestEveryQuestion(t *testing.T) {
 			r := &featureRun{runKind: kind.runKind, inputs: t.TempDir(), dir: filepath.Join(t.TempDir(), "run")}
 			r.train(t)
 			q := newQuestioned(t, r)
-			if kind.noiseLevels() || kind.conditional() {
+			if kind.noiseLevels() || kind.conditional() || kind.withoutChains {
 				q.unscored = 1
 			}
 			finished := func(name string) query.Code {
@@ -421,6 +432,9 @@ func TestEveryQuestion(t *testing.T) {
 					return query.NoContext
 				}
 				if name == "quick" && !kind.denoises() && !kind.conditional() {
+					return query.InvalidOption
+				}
+				if name == "noise" && !kind.withoutChains && !kind.conditional() {
 					return query.InvalidOption
 				}
 				return kind.refuses[name]
@@ -434,7 +448,7 @@ func TestEveryQuestion(t *testing.T) {
 					return
 				}
 				q.askAll(t, questions, func(name string) query.Code {
-					if name == "log_prob" {
+					if name == "log_prob" && !kind.withoutChains { // A flow needs no log Z.
 						return query.NoLogZ
 					}
 					return finished(name)

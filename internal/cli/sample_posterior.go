@@ -54,7 +54,7 @@ func (p *posteriorFlags) add(cmd console.Call) {
 	f.StringVar(&p.upper, "upper", "", "upper `bounds`, as --lower")
 	f.IntSliceVar(&p.periodic, "periodic", nil, "`positions` from 0 of the coordinates whose two bounds are the same point, such as angles")
 	f.StringVar(&p.prior, "prior", "", "`file` of draws from the prior, with --model: modes are searched from them, and the wide reference is fitted to them")
-	f.StringVar(&p.starts, "starts", "", "where chains or descents start, with --run: data, reference, subfamilies, or a `file` of rows; under loss.kind: short_run, reference for new chains; with --model a file of points from which modes are searched too")
+	f.StringVar(&p.starts, "starts", "", "where chains or descents start, with --run: data, reference, subfamilies, or a `file` of rows, for a flow standard normal noise unless sampler.reverse is set; under loss.kind: short_run, reference for new chains; with --model a file of points from which modes are searched too")
 	f.Float64Var(&p.scale, "scale", 0, "width around 0 at which the search for modes begins, with --model (default 1)")
 	f.StringSliceVar(&p.names, "names", nil, "`names` of the coordinates, such as mu,sigma; with --energy and --model")
 	f.StringSliceVar(&p.accepted, "accept", nil, "`codes` of findings that mean wrong samples and are not to stop the sampling: improper, rounding, mass_at_bound; with --energy, --model and --given")

@@ -172,6 +172,8 @@ type ready struct {
 	Columns []string `json:"columns,omitempty"`
 	// Context is left out unless the model is conditional.
 	Context *readyContext `json:"context,omitempty"`
+	// Flow is left out unless the network is a vector field that a flow follows.
+	Flow *query.FlowPath `json:"flow,omitempty"`
 }
 
 // readyContext has the shapes of a conditional model.
@@ -197,6 +199,7 @@ func (s *session) serve(ctx context.Context, in io.Reader) error {
 		first.Context = &readyContext{c.Shape, s.asked.ContextColumns(), s.run.Parts.Data.Shape, s.run.Parts.Config.Data.HasLabelContext(), s.asked.FittedLogZ()}
 	}
 	if s.run != nil {
+		first.Flow = s.asked.DescribeFlow()
 		first.Name, first.Dim = s.run.Parts.Config.Name, s.run.Parts.Data.Dim
 		first.Shape, first.Columns = s.run.Parts.Data.Shape, datasets.FileColumns(s.run.Parts.Data.Columns, s.run.Parts.Data.Categories)
 	} else {

@@ -133,7 +133,9 @@ func (e conditionalRecipe) measure(ctx context.Context, b *backend.Backend, w mo
 			ev.Notes = append(ev.Notes, err.Error())
 		}
 	}
-	if ev.NLLNote == "" {
+	if e.model.Field() != nil {
+		optional(e.addFlowLikelihood(ctx, solver, ev, test))
+	} else if ev.NLLNote == "" {
 		if !e.model.Contexts().AreClasses() {
 			test, err = e.checkMethods(ctx, solver, ev, test)
 			optional(err)

@@ -42,6 +42,9 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	if model.SearchesModes(e.Model) {
 		return nil, fmt.Errorf("sampler.kind: %s finds minima, and an evaluation needs samples: use mala, hmc or langevin", e.Config.Sampler.Kind)
 	}
+	if model.IsReversed(e.Model) {
+		return nil, advice.Keyf("sampler.reverse", "true maps rows to noise, and an evaluation needs samples: leave it out")
+	}
 	e, shortened, err := e.withinBudget(ctx, l.Step())
 	if err != nil {
 		return nil, err

@@ -28,7 +28,7 @@ type Evaluation struct {
 	NLLOffset float64 `json:"nll_offset,omitempty"`
 
 	NLL      *float64 `json:"nll"`          // mean −log p over the scaled test rows, in nats
-	NLLKind  string   `json:"nll_kind"`     // quadrature: exact; bridge: with log Z from the ladder; importance: from draws of the mixture; contexts: with a log Z for each; empty without an NLL
+	NLLKind  string   `json:"nll_kind"`     // quadrature: exact; bridge: with log Z from the ladder; importance: from draws of the mixture; contexts: with a log Z for each; divergence, divergence_estimate: of a flow; empty without an NLL
 	NLLError *float64 `json:"nll_std_err"`  // standard error over the test rows and, for a bridge, over the ladders
 	BitsPer  *float64 `json:"bits_per_dim"` // the same in bits per dimension, in the units of the data's file
 	LogZ     *float64 `json:"log_z"`        // log ∫ exp(−E) over rows in the units of the data, so that log p = −E − log Z
@@ -42,6 +42,8 @@ type Evaluation struct {
 	TrueNLL *float64    `json:"true_nll"`
 	NLLBox  *[2]float64 `json:"nll_box"` // range of the square to which the density was restricted if it has no finite integral; else null
 	NLLNote string      `json:"nll_note,omitempty"`
+	// NLLRows is the number of test rows on which the likelihood of a flow was measured; 0 for all.
+	NLLRows int `json:"nll_rows,omitempty"`
 	// SubspaceDim is the dimension of the subspace within which the likelihoods are densities; 0 for all of space.
 	SubspaceDim int `json:"subspace_dim,omitempty"`
 	// NLLNoise is the standard deviation of the noise that was added to the rows for all likelihoods, on the path noise; else 0.

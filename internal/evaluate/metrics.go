@@ -172,7 +172,7 @@ func (ev *Evaluation) nllDecimals() int {
 func (ev *Evaluation) nllRemark() string {
 	remark := "nats"
 	if ev.NLLError != nil {
-		remark = fmt.Sprintf("nats ± %.*f, %d test rows", ev.nllDecimals(), *ev.NLLError, ev.TestRows)
+		remark = fmt.Sprintf("nats ± %.*f, %d test rows", ev.nllDecimals(), *ev.NLLError, cmp.Or(ev.NLLRows, ev.TestRows))
 	}
 	if ev.NLLNoise > 0 {
 		remark += fmt.Sprintf(" with noise σ = %.3g", ev.NLLNoise)
@@ -186,6 +186,10 @@ func (ev *Evaluation) nllRemark() string {
 		if ev.Contexts != nil {
 			return remark + "; log Z(x) " + contexts.DescribeMethods(ev.Contexts.Methods)
 		}
+	case byDivergence:
+		return remark + "; exact, by the divergence of the flow"
+	case byProbes:
+		return remark + "; by an estimate of the flow's divergence, whose error is included"
 	case byImportance:
 		return remark + "; by importance sampling from the mixture"
 	case "bridge":

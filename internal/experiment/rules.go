@@ -74,7 +74,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 		{"tempering.betas tempering.schedule tempering.exchange", c.Tempering.Rungs == 1, oneRung},
 		{"tempering.reference", c.Tempering.Rungs == 1 && !recipe.IsPlain, oneRung},
 		{"tempering.adapt_every", c.Tempering.Rungs == 1 && sampler.AcceptTarget == nil, oneRung},
-		{"evaluate.measure evaluate.check_scans evaluate.budget", c.Model.IsField(), "not read by a vector field, which has no density: leave the key out"},
+		{"evaluate.measure evaluate.check_scans evaluate.budget", c.Model.IsField(), "not read by a vector field, which has no log Z to measure: leave the key out"},
 		{"evaluate.ladders", !c.tempered() && !recipe.IsPlain || c.onNoise() || c.hasContext() || c.ownUnits() || c.Data.Aligned(), "needs a plain energy with a ladder of temperatures: use tempering.chains"},
 		{"evaluate.scans", sampler.IsFlow() && !c.followsGradient() || sampler.Settles(), "not read by sampler.kind: " + sampler.Kind + ", which makes each sample by a separate run: leave out scans"},
 	} {
@@ -144,7 +144,7 @@ func (c *Config) validateFit() (errs clashes) {
 		errs.when(s.IsFlow() && c.Loss.Interpolant.Kind != "" && !reflect.DeepEqual(s.Interpolant.WithDefaults(), c.Loss.Interpolant.WithDefaults()),
 			"sampler.interpolant: not the path of loss.interpolant, on which the field is trained: want the same, or leave it out") ||
 		errs.when(s.IsFlow() && s.Steps < 1, "sampler.steps: %d, want at least 1", s.Steps) ||
-		errs.when(value(s.Reverse), "sampler.reverse: true draws noise from data, want false in an experiment")
+		errs.when(value(s.Reverse), "sampler.reverse: true draws noise from data, want false in an experiment: set this key alone when you sample")
 	return errs
 }
 

@@ -40,16 +40,18 @@ const (
 // ForSampling returns the experiment of a trained model with overrides, "sampler.steps=60", of the keys that only say how it is sampled and
 // evaluated: those of sampler and evaluate, tempering.chains, the starts of chains in buffer, tempering.reference of a plain energy, and
 // tempering.rungs unless they are noise levels. model.blend says which energy the weights have. A descent replaces the
-// whole sampler of a model with chains, a ladder or a domain. The result is not for training.
+// whole sampler of a model with chains, a ladder or a domain. sampler.reverse is allowed only here. The result is not for training.
 func (c *Config) ForSampling(sets []string) (*Config, error) {
-	blend := c.Model.Blend
+	blend, reverse := c.Model.Blend, false
+	switches := map[string]*bool{"model.blend": &blend, "sampler.reverse": &reverse}
 	var others []string
 	for _, set := range sets {
+		key := keyOfOverride(set)
 		switch _, value, _ := strings.Cut(set, "="); {
-		case keyOfOverride(set) != "model.blend":
+		case switches[key] == nil:
 			others = append(others, set)
-		case yaml.Unmarshal([]byte(value), &blend) != nil || strings.TrimSpace(value) == "":
-			return nil, advice.Keyf("model.blend", "%q, want true or false", value)
+		case yaml.Unmarshal([]byte(value), switches[key]) != nil || strings.TrimSpace(value) == "":
+			return nil, advice.Keyf(key, "%q, want true or false", value)
 		}
 	}
 	changed, err := c.overrideSampling(others)
@@ -57,10 +59,16 @@ func (c *Config) ForSampling(sets []string) (*Config, error) {
 		return nil, err
 	}
 	changed.Model.Blend = blend
+	if s := &changed.Sampler; reverse {
+		if !s.IsFlow() || !s.Deterministic() || c.hasContext() {
+			return nil, advice.Keyf("sampler.reverse", "true needs sampler.kind: flow with mode: ode, and a model without contexts: leave it out")
+		}
+		s.Reverse = &reverse
+	}
 	return changed, nil
 }
 
-// overrideSampling is [Config.ForSampling] for all keys but model.blend.
+// overrideSampling is [Config.ForSampling] for all keys but model.blend and sampler.reverse.
 func (c *Config) overrideSampling(sets []string) (*Config, error) {
 	hasRealEnergy := !c.discrete() && !c.hasContext() && !c.Model.IsField()
 	forbidsDescents := c.Loss.Chains() || c.tempered() || c.hasDomain() // These are rules of the training only.

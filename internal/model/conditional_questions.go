@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/flowdensity"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -24,6 +25,11 @@ func (cx Contexts) NewSolver(b *backend.Backend, w Snapshot) (*contexts.Solver, 
 			return nil, advice.Keyf("sampler.kind", "%s for a conditional field, want flow", m.Config.Sampler.Kind)
 		}
 		of.Flow = new(m.Sampler().separateRuns(m.Network, w, DrawOptions{}))
+		density, err := FieldOf(m).DescribeDensity(b, w.Theta)
+		if err != nil {
+			return nil, err
+		}
+		of.Density = flowdensity.NewSolver(b, density)
 		return contexts.NewSolver(b, of), nil
 	}
 	var err error

@@ -14,12 +14,11 @@ var notExported = map[Kind]string{
 	Noise:       "its energy depends on a noise level",
 	Scales:      "it is a scale mixture of images with noise",
 	Discrete:    "its states are bits or categories",
-	Flow:        "it is a vector field, which has no energy",
 	Conditional: "it is conditional, and its log Z is measured for each context",
 }
 
 // DescribeDensity returns the learner's model for an export, without log Z. Unless that is a plain energy of real numbers, the error is a
-// clause that says what it is.
+// clause that says what it is. A vector field has [FieldModel.DescribeExport].
 func DescribeDensity(m *Model, l engine.Learner) (d exporter.Density, err error) {
 	if m.Kind() != Plain && (m.Kind() != Table || m.table.transform != nil) {
 		return d, errors.New(notExported[m.Kind()])

@@ -26,6 +26,7 @@ type Facts struct {
 	large     *students.Mixture     // see [studentMixtures.largeMixture]; nil for none
 
 	earlierRows *dependence.Record // of a warm start, whose split depends on them; else nil
+	labelShares []float64          // of the training rows of a field with labels; else nil, as in earlier versions
 }
 
 // Names of the tensors in a checkpoint's facts, in addition to those of the constants.
@@ -39,6 +40,7 @@ const (
 	factsDefensive = "defensive"
 	factsLarge     = "large_mixture" // see [students.Mixture.Numbers]
 	factsEarlier   = "earlier_rows"  // JSON, as bytes
+	factsLabels    = "label_shares"
 )
 
 // Facts returns the facts of the model.
@@ -51,6 +53,9 @@ func (m *Model) Facts() (*Facts, error) {
 		f.Data = m.facts.Data
 	}
 	f.Data.Checksum = m.RowsSeen()
+	if m.Kind() == Flow {
+		f.labelShares = FieldOf(m).findLabelShares()
+	}
 	return f, m.recipe().storeStatistics(f)
 }
 
@@ -74,6 +79,9 @@ func (f *Facts) tensors() ([]checkpoint.Tensor, error) {
 	}
 	if f.Sites != nil {
 		add(factsSites, f.Sites)
+	}
+	if f.labelShares != nil {
+		add(factsLabels, f.labelShares)
 	}
 	if q := f.Gaussian; q != nil {
 		add(factsMean, q.Mean)
@@ -129,6 +137,7 @@ func DecodeFacts(tensors []checkpoint.Tensor) (*Facts, error) {
 	if f.earlierRows, err = parseRecord(earlier); err != nil {
 		return fail(err)
 	}
+	f.labelShares, _ = checkpoint.Values[float64](rest, factsLabels, -1) // Only a field with labels has them.
 	if f.Data.Dim != len(constants.Data.Scale) {
 		return fail(fmt.Errorf("rows of %d numbers, and constants for %d", f.Data.Dim, len(constants.Data.Scale)))
 	}

@@ -21,7 +21,7 @@ func (m *Model) addTeacher() error {
 		return nil
 	}
 	switch {
-	case m.Field() == nil || !sampler.IsFlow() || !sampler.Deterministic() || sampler.Reverse != nil && *sampler.Reverse:
+	case m.Field() == nil || !sampler.IsFlow() || !sampler.Deterministic() || IsReversed(m):
 		return advice.Keyf("loss.coupling", "reflow follows a vector field from noise to data: want such a model, and sampler.kind: flow with mode: ode and without reverse")
 	case m.Classes > 0 || m.data.Loss.Needs(cfg.Train.Batch, m.Data.Dim).Labels:
 		return advice.Keyf("loss.coupling", "reflow makes new rows, whose labels are unknown: use a model and a loss without labels, or another coupling")

@@ -43,6 +43,7 @@ type Samples struct {
 
 	complete bool     // see [Completed]
 	direct   bool     // see [IsDirect]
+	isNoise  bool     // X is the end of a reversed flow, which has neither the units nor the words of the data
 	moved    Moved    // see [MovedOf]
 	weighed  *Weighed // see [WeighedOf]
 

@@ -3,6 +3,7 @@ package model
 import (
 	"bufio"
 	"cmp"
+	"fmt"
 	"io"
 	"math"
 	"path/filepath"
@@ -28,6 +29,9 @@ func HasEnding(path, ending string) bool { return strings.EqualFold(filepath.Ext
 // a table of real numbers without a header gets none. If the samples have labels, these are the last column.
 func (sw SampleWriter) WriteTable(path string, s *Samples) error {
 	m := sw.model
+	if s.isNoise && (m.Data.Categories != nil || slices.Contains(m.dequantisedColumns(), true)) {
+		return fmt.Errorf("%s: noise has no words or whole numbers, as the columns of the data have: use a file .npz", path)
+	}
 	names, record, err := m.recipe().records(s)
 	if err != nil {
 		return err
@@ -78,7 +82,7 @@ func (sw SampleWriter) WriteTable(path string, s *Samples) error {
 func (sw SampleWriter) tableOf(s *Samples) *ask.Table {
 	m := sw.model
 	asked := &ask.Model{Data: m.Data, Transform: m.table.transform}
-	if !asked.NeedsTable() {
+	if !asked.NeedsTable() || s.isNoise {
 		return nil
 	}
 	x := slices.Clone(m.InUnits(s))

@@ -36,6 +36,13 @@ func (sw SampleWriter) Write(path string, s *Samples, l engine.Learner) error {
 func (sw SampleWriter) listArrays(s *Samples, l engine.Learner) (arrays []datasets.Array, note string, err error) {
 	m := sw.model
 	recipe, dim, scaling := m.recipe(), m.Data.Dim, m.Constants().Data
+	if s.isNoise {
+		arrays = sampling.StateArrays(s.X, len(s.X)/dim, dim, nil, 0)
+		if s.Labels != nil {
+			arrays = append(arrays, datasets.Array{Name: "labels", Shape: []int{len(s.Labels)}, Data: s.Labels})
+		}
+		return arrays, fmt.Sprintf("%s, step %d: x is the standard normal noise that the flow maps to the given rows", m.Config.Name, l.Step()), nil
+	}
 	encoding := recipe.encoding()
 	inUnits := func(x []float32, points []float64) any {
 		if scaling.Identity() && points == nil {

@@ -20,7 +20,7 @@ import (
 // and the descents of a model that is otherwise sampled by chains.
 
 // StartingAt returns options with which the run of sample i starts at point i mod n of points [n·dim], in the units of the data; with nil, at
-// a training row. A chain makes o.Burn scans. [Sampler.Sample] may then return [ErrNoTrainingRows].
+// a training row. The points of a flow are standard normal noise, unless it is reversed. A chain makes o.Burn scans. [Sampler.Sample] may then return [ErrNoTrainingRows].
 func StartingAt(o DrawOptions, points []float64) DrawOptions {
 	o.fromPoints = true
 	o.points = points
@@ -51,6 +51,9 @@ func (sm Sampler) sampleFromPoints(ctx context.Context, b *backend.Backend, w Sn
 		return nil, err
 	}
 	m.recipe().encoding().decodeSamples(s)
+	if s.isNoise = IsReversed(m); s.isNoise {
+		s.points = backend.To64(s.X)
+	}
 	return s, nil
 }
 
@@ -106,6 +109,10 @@ func (sm Sampler) chooseStarts(o DrawOptions) ([]float32, error) {
 	starts := make([]float64, o.Samples*dim)
 	stream := rng.New(o.Seed, rng.Sample, startStream, 0)
 	switch {
+	case o.points != nil && m.Config.Sampler.IsFlow() && !IsReversed(m):
+		for i := range starts {
+			starts[i] = o.points[i%len(o.points)]
+		}
 	case o.points != nil:
 		states, _ := m.recipe().encoding().encodePoints(o.points)
 		for i := range len(states) / dim {

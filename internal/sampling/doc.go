@@ -10,11 +10,12 @@
 //
 // The other packages of this floor:
 //
-//	posterior  searches for modes, fits a reference and runs ladders from it, on the host in float64
-//	curved     references for curved posteriors
-//	ask        fills gaps, samples given some cells or a label, and multiplies models
-//	contexts   p(y | x) for many contexts x at once
-//	subfamily  Potts models whose chains do not pass between the subfamilies of an alignment
+//	posterior    searches for modes, fits a reference and runs ladders from it, on the host in float64
+//	curved       references for curved posteriors
+//	ask          fills gaps, samples given some cells or a label, and multiplies models
+//	contexts     p(y | x) for many contexts x at once
+//	flowdensity  the density of a flow, by its divergence
+//	subfamily    Potts models whose chains do not pass between the subfamilies of an alignment
 //
 // The floor may import internal/experiment, internal/engine and everything below them. It knows energies, and neither recipes nor runs.
 // This package draws no plot and prints nothing: progress and findings go to the caller.

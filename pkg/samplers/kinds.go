@@ -159,7 +159,7 @@ func builtIn() []Kind {
 				option("negate_velocity", "the velocity is −f: a field trained by equilibrium matching, or f = ∇E of an energy trained by energy matching", false),
 				follows("time_invariant", "with negate_velocity: show the field time 0 always", "true"),
 				follows("duration", "with negate_velocity, ode: how long to follow the field, which does not know the time; data are near after about 1/ct_multiplier, and much later only the field's zeros are left", "1"),
-				option("reverse", "from data to noise (ode)", false),
+				option("reverse", "from data to noise (ode); for a trained run, set it when you sample, with the rows as starts", false),
 				follows("atol", "adaptive integrators: absolute error allowed in a step", "1e-6"),
 				follows("rtol", "adaptive integrators: error allowed in a step, relative to the state", "1e-3"),
 				follows("norm", "adaptive integrators: batch: one step size for all rows; row: one for each row, which then does not depend on the others", "batch"),

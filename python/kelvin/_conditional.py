@@ -103,8 +103,10 @@ def _samples(x: np.ndarray, found: dict[str, Any]) -> ConditionalSamples:
 
 class LogProb(np.ndarray):
     """An array [n] of log p(y | x), with log_z [n] of each row's context and its error log_z_error [n]. unreliable has the rows whose
-    value is not reliable, by their position, with the reason. Selections and results of arithmetic are plain arrays."""
+    value is not reliable, by their position, with the reason. std_err [n] is the error of a flow's estimates, also without contexts.
+    Selections and results of arithmetic are plain arrays."""
 
+    std_err: np.ndarray | None = None
     log_z: np.ndarray | None = None
     log_z_error: np.ndarray | None = None
     unreliable: dict[int, str] | None = None
@@ -116,13 +118,15 @@ class LogProb(np.ndarray):
         return array[()] if return_scalar else np.asarray(array)
 
     def __reduce_ex__(self, protocol: Any) -> tuple[Any, ...]:
-        return _log_prob, (np.asarray(self), self.log_z, self.log_z_error, self.unreliable)
+        return _log_prob, (np.asarray(self), self.log_z, self.log_z_error, self.unreliable, self.std_err)
 
 
-def _log_prob(values: np.ndarray, log_z: np.ndarray, log_z_error: np.ndarray, unreliable: dict[int, str]) -> LogProb:
+def _log_prob(
+    values: np.ndarray, log_z: np.ndarray | None, log_z_error: np.ndarray | None, unreliable: dict[int, str], std_err: Any = None
+) -> LogProb:
     """Pickles name this function, so it must keep its name and its module."""
     out = values.view(LogProb)
-    out.log_z, out.log_z_error, out.unreliable = log_z, log_z_error, unreliable
+    out.log_z, out.log_z_error, out.unreliable, out.std_err = log_z, log_z_error, unreliable, std_err
     return out
 
 
@@ -262,8 +266,8 @@ def predict(run: Run, context: Any, quantiles: Sequence[float] | float, seed: in
 
 def log_prob(run: Run, found: dict[str, Any]) -> LogProb:
     """The result of `Run.log_prob` from the arrays of `Run._score`."""
-    unreliable = _unreliable(run, found["summary"]["contexts"], found["log_z_doubt"])[0]
-    return _log_prob(found["log_prob"], found["log_z"], found["log_z_error"], unreliable)
+    unreliable = _unreliable(run, found["summary"]["contexts"], found["log_z_doubt"])[0] if "log_z" in found else {}
+    return _log_prob(found["log_prob"], found.get("log_z"), found.get("log_z_error"), unreliable, found.get("std_err"))
 
 
 def warn_of_exceptions(evaluation: dict[str, Any]) -> None:

@@ -32,6 +32,7 @@ from . import (
     _warm_start,
     _weights,
     _whole_energy,
+    _whole_field,
 )
 from ._exporter import run_files
 from ._figure import Figure
@@ -211,8 +212,8 @@ class Run:
 
         A module is then in eval mode, in which it was trained. On the flat base it computes the model's energy where the rows are.
         If the energy also has another base, a blend or a scaling of the data, the network alone is not the model. That raises ValueError
-        before anything changes, unless network_alone is true; `whole_energy` has the model. `kelvin.train` with the result is a warm
-        start, which keeps these parts as long as they suit its rows.
+        before anything changes, unless network_alone is true; `whole_energy` or `whole_field` has the model. `kelvin.train` with the
+        result is a warm start, which keeps these parts as long as they suit its rows.
         """
         return _warm_start.load(model, self.folder, network_alone)
 
@@ -230,12 +231,22 @@ class Run:
         """
         return _whole_energy.build(model, self.folder, lambda: self._process().ready, self.energy)
 
+    def whole_field(self, model: Any) -> Any:
+        """The vector field in PyTorch or JAX, with its scaling: f(x, t), or f(x, t, y) with labels or contexts, in the units of the data.
+
+        model and the type of the result are those of `whole_energy`. For a flow, f is the velocity dx/dt, whatever the network predicts.
+        Between the two `times` of the result it carries normal noise with its `noise_mean` and `noise_std` to samples. A field that is not
+        sampled by a flow gives the gradient of its energy.
+        """
+        return _whole_field.build(model, self.folder, lambda: self._process().ready, self.sample)
+
     def export(self, path: str | os.PathLike[str], *, gradient: bool = False) -> None:
         """Writes the whole trained model to a file .onnx for other runtimes: scaling, network, base or blend, and log Z.
 
         Its input x has any number of rows in the units of the data, and its outputs are log_prob and energy. Without a reliable log Z it
-        has only the energy, and there is a KelvinWarning. Other models than plain energies of real numbers are refused, with the
-        reason "no_export". gradient adds the output `gradient`, that of the energy for x; forces are its negative.
+        has only the energy, and there is a KelvinWarning. gradient adds the output `gradient`, that of the energy for x; forces are its
+        negative. The file of a vector field is like `whole_field`. Other models than these and plain energies of real numbers are refused,
+        with the reason "no_export".
         """
         if not os.fspath(path).lower().endswith(".onnx"):
             raise ValueError(f"path: {os.fspath(path)}, want a name that ends in .onnx")
@@ -287,7 +298,8 @@ class Run:
         at the rows of a file, a list of sequences, an array or a frame. From rows, the shares of the modes are those of the starts. For
         sequences whose chains do not mix the default is "data", with a KelvinWarning. "subfamilies" runs ladders for each subfamily of a
         Potts model, which gives the model's own shares. Under the loss short_run, "reference" starts new chains instead of the buffer's.
-        From rows of real numbers, a chain makes `scans` scans.
+        From rows of real numbers, a chain makes `scans` scans. The starts of a flow are standard normal noise; with
+        sampler={"reverse": True} they are rows in the units of the data, and the result is their noise.
         rungs: the rungs of the ladder, unless they are noise levels. tempering: {"chains": 8} sets the number of ladders.
         """
         if context is not None:
@@ -325,6 +337,8 @@ class Run:
             if "normalised" in found:  # only conditionals and products have it
                 found = _questions.checked(factors, out, found)
                 return self._typed(read_samples(out, found if found["normalised"] else {**found, "log_z": None}))
+            if (sampler or {}).get("reverse"):  # Noise has none of the columns' types.
+                return read_samples(out, found)
             samples = self._typed(read_samples(out, found))
         samples._often_missing = [name for name, column in schema.items() if column.often_missing]
         if found.get("starts"):
@@ -465,19 +479,25 @@ class Run:
             )
         return True
 
-    def log_prob(self, x: Any, *, context: Any = None, scans: int | None = None, seed: int | None = None) -> np.ndarray:
+    def log_prob(
+        self, x: Any, *, context: Any = None, label: int | str | None = None, scans: int | None = None, seed: int | None = None
+    ) -> np.ndarray:
         """log p(x) of rows x [n, ...], in nats and in the units of the data; for a row with NaN, that of its known values.
 
         It is refused, with the reason "no_log_z", unless a reliable log Z was measured on the run's weights; `evaluate` measures it again.
         On the path noise and with a scale mixture, p is the density of rows with the noise evaluation["nll_noise"].
+
+        A flow needs no log Z, but complete rows. Its labels have the shares of the training rows, unless label names one. With more than 64
+        numbers in a row, the result is a LogProb of estimates, whose standard errors are its std_err.
 
         For a conditional model it is log p(y | x), with context as for `energy`. log Z(x) is then measured for each different context, with
         scans and seed as in `predict`, and the result is a LogProb: an array with log_z and log_z_error of each row.
         """
         if disagreement := _comparison.recorded(self.folder):
             _findings.warn("recorded_difference", f"log_prob may not be that of your model: Kelvin {disagreement}")
-        found = self._score(x, "log_prob", context, warns=True, **_conditional.effort(seed, scans))[0]
-        return _conditional.log_prob(self, found) if "log_z" in found else np.asarray(found["log_prob"])
+        fields = {**_conditional.effort(seed, scans), **({} if label is None else {"label": str(label)})}
+        found = self._score(x, "log_prob", context, warns=True, **fields)[0]
+        return _conditional.log_prob(self, found) if "log_z" in found or "std_err" in found else np.asarray(found["log_prob"])
 
     def _log_prob(self, x: Any, despite_doubt: bool = False) -> tuple[np.ndarray, str]:
         """log p(x), and why its level is not reliable, which is "" unless despite_doubt allows that."""

@@ -1,4 +1,4 @@
-"""The module that `Run.whole_energy` returns for PyTorch. It has a file of its own, since importing PyTorch takes seconds."""
+"""The modules of `Run.whole_energy` and `Run.whole_field` for PyTorch. They have their own file, since importing it takes seconds."""
 
 from __future__ import annotations
 
@@ -8,31 +8,25 @@ from typing import Any
 import numpy as np
 import torch
 
-from . import _inputs
+from . import _inputs, _whole_field
 from ._energy_recipe import Recipe
 
 
-class WholeEnergy(torch.nn.Module):
-    """E(x) [n] of states x [n, ...] in the units of the data. `network` is the trained module; the base and the scaling are buffers of
-    float64. On the path noise, sigma is a noise level or one for each state, by default that of the target rung."""
+class _WholeModel(torch.nn.Module):
+    """`network` is the trained module; the base and the scaling are buffers of float64."""
 
-    def __init__(self, network: Any, constants: dict[str, np.ndarray], recipe: Recipe):
+    def __init__(self, network: Any, constants: dict[str, np.ndarray]):
         super().__init__()
         self.network = network
-        self._recipe = recipe
-        self._encodings: dict[tuple[int, ...], _inputs.Encoding] = {}
         for name, values in constants.items():
             self.register_buffer(name, torch.tensor(values, device=next(network.parameters()).device))
         self.eval()
 
-    def train(self, mode: bool = True) -> WholeEnergy:
+    def train(self, mode: bool = True) -> _WholeModel:
         """The network stays in eval mode, in which it was trained."""
         super().train(mode)
         self.network.eval()
         return self
-
-    def forward(self, x: Any, sigma: Any = None) -> Any:
-        return self._evaluate(lambda constants, network, x: self._recipe.energy(torch, constants, network, x, sigma, self._encoding), x)
 
     def _evaluate(self, energy: Callable[..., Any], x: Any) -> Any:
         """energy(constants, network, x) in the type of the constants, with the result in that of x."""
@@ -44,6 +38,19 @@ class WholeEnergy(torch.nn.Module):
 
         x = x if isinstance(x, torch.Tensor) else torch.tensor(x, device=constants["scale"].device)
         return energy(constants, network, x.to(wide)).to(x.dtype if x.is_floating_point() else own)
+
+
+class WholeEnergy(_WholeModel):
+    """E(x) [n] of states x [n, ...] in the units of the data. On the path noise, sigma is a noise level or one for each state, by default
+    that of the target rung."""
+
+    def __init__(self, network: Any, constants: dict[str, np.ndarray], recipe: Recipe):
+        super().__init__(network, constants)
+        self._recipe = recipe
+        self._encodings: dict[tuple[int, ...], _inputs.Encoding] = {}
+
+    def forward(self, x: Any, sigma: Any = None) -> Any:
+        return self._evaluate(lambda constants, network, x: self._recipe.energy(torch, constants, network, x, sigma, self._encoding), x)
 
     def _encoding(self, sites: tuple[int, ...], values: int) -> _inputs.Encoding:
         if sites not in self._encodings:
@@ -59,3 +66,16 @@ class ConditionalEnergy(WholeEnergy):
             like = self.get_buffer("scale")
             context = context.to(like.dtype) if isinstance(context, torch.Tensor) else like.new_tensor(context)
         return self._evaluate(lambda constants, network, y: self._recipe.conditional_energy(torch, constants, network, y, context), y)
+
+
+class WholeField(_WholeModel):
+    """The field at states x [n, ...] in the units of the data, at a time t or one for each, with labels or contexts y."""
+
+    def __init__(self, network: Any, constants: dict[str, np.ndarray], recipe: _whole_field.Recipe):
+        super().__init__(network, constants)
+        self._recipe = recipe
+
+    def forward(self, x: Any, t: Any = 0.0, y: Any = None) -> Any:
+        like = self.get_buffer("scale")
+        t, y = (None if a is None else torch.as_tensor(a, dtype=like.dtype, device=like.device) for a in (t, y))
+        return self._evaluate(lambda constants, network, x: self._recipe.field(torch, constants, network, x, t, y), x)

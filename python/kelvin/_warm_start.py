@@ -85,7 +85,7 @@ def load(model: Any, folder: str, network_alone: bool) -> Any:
             is_field = run_files.setting(files, "model", "energy") == "none"
             raise ValueError(
                 f"load_into: the network alone is not the model, which also has {others}: use "
-                f"{'run.sample()' if is_field else 'run.whole_energy(net)'} for the model, or load_into(net, network_alone=True) for its weights"
+                f"run.whole_{'field' if is_field else 'energy'}(net) for the model, or load_into(net, network_alone=True) for its weights"
             )
         return loading.set_eval_mode(load_files(model, files, folder))
 

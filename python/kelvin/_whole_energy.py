@@ -23,17 +23,10 @@ _ATOL, _RTOL = 0.02, 0.02
 def build(model: Any, folder: str, ready: Callable[[], _program.Event], energy: Callable[..., np.ndarray]) -> Any:
     """See `Run.whole_energy`. ready returns what the run's session says of its model, and energy is `Run.energy`."""
     is_torch, model = _models.is_torch_module(model), _models.unwrapped(model)
-    exports = {os.path.splitext(path)[1] for path in glob.glob(os.path.join(glob.escape(folder), "model-*"))}
-    if not exports:
-        raise ValueError(f"{folder}: its network is built in, and has no code in Python: use run.energy(x, gradient=True)")
-    if is_torch != (".onnx" in exports) or not (is_torch or _models.is_jax(model) or jax_modules.is_jax_module(model)):
-        want = "the torch.nn.Module" if ".onnx" in exports else "(f, params), or the module of Flax NNX or Equinox,"
-        raise TypeError(f"model: a {type(model).__name__}, want {want} that {folder} was trained with")
+    check_library(model, folder, "run.energy(x, gradient=True)")
     kind = run_files.setting(folder, "model", "energy")
     if kind == "none":
-        raise ValueError(
-            f"{folder}: its model is a vector field, which has no energy: use run.load_into(model, network_alone=True) or run.sample()"
-        )
+        raise ValueError(f"{folder}: its model is a vector field: use run.whole_field(net) for that, or run.log_prob(x) for a flow")
     field_energy = kind if kind in _inputs.FIELD_ENERGIES else None
     time = field_energy is not None and _inputs.of_field(model, needs_time=False, labelled=False)[0]
     with _weights.in_use(folder, named=is_torch, whole=True) as files:
@@ -53,7 +46,7 @@ def build(model: Any, folder: str, ready: Callable[[], _program.Event], energy: 
         if is_torch:
             from ._torch_energy import ConditionalEnergy, WholeEnergy
 
-            network = _warm_start.load_files(_copy_of_module(model), files, folder)
+            network = _warm_start.load_files(copy_module(model), files, folder)
             whole: Any = (WholeEnergy if context is None else ConditionalEnergy)(network, constants, recipe)
         else:
             function, params = model if _models.is_jax(model) else jax_modules.split_module(model)
@@ -65,6 +58,17 @@ def build(model: Any, folder: str, ready: Callable[[], _program.Event], energy: 
             f"up to {difference:.3g}: give the one that was trained, or use run.energy"
         )
     return whole
+
+
+def check_library(model: Any, folder: str, instead: str) -> None:
+    """Raises an error unless a network is of the library that the run's was written in. instead is the call for a built-in one."""
+    exports = {os.path.splitext(path)[1] for path in glob.glob(os.path.join(glob.escape(folder), "model-*"))}
+    is_torch = _models.is_torch_module(model)
+    if not exports:
+        raise ValueError(f"{folder}: its network is built in, and has no code in Python: use {instead}")
+    if is_torch != (".onnx" in exports) or not (is_torch or _models.is_jax(model) or jax_modules.is_jax_module(model)):
+        want = "the torch.nn.Module" if ".onnx" in exports else "(f, params), or the module of Flax NNX or Equinox,"
+        raise TypeError(f"model: a {type(model).__name__}, want {want} that {folder} was trained with")
 
 
 def _difference(
@@ -109,7 +113,7 @@ def _move_into_domain(z: np.ndarray, constants: dict[str, Any]) -> np.ndarray:
     return np.asarray(np.clip(z, constants.get("lower_bound", -np.inf), constants.get("upper_bound", np.inf)))
 
 
-def _copy_of_module(module: Any) -> Any:
+def copy_module(module: Any) -> Any:
     """A deep copy, also with the older weight and spectral norms: they keep a computed weight, which PyTorch refuses to copy. Half
     precision becomes float32, in which the weights were trained."""
     import torch

@@ -156,13 +156,14 @@ def test_a_function_of_jax(dim, base):
         whole(y[:20])
 
 
-def test_a_flow_has_samples_and_quantiles():
+def test_a_flow_has_quantiles_and_a_likelihood():
     y, x = linear()
     keys = {**QUICK, "steps": 400, "model": {"kind": "field_mlp", "hidden": [32]}, "sampler": {"steps": 8}, "optimizer": {"lr": 0.01}}
     run = kelvin.train(y, context=x, loss={"kind": "flow_matching"}, **keys)
     answer = run.predict(x[:4], seed=1)
     assert answer.mode is None and np.isnan(answer.log_z).all()
     assert abs((answer.quantiles[:, 1] - 10 - x[:4] @ SLOPES) / NOISE).mean() < 0.6
-    with pytest.raises(kelvin.KelvinError) as refusal:
-        run.log_prob(y[:4], context=x[:4])
-    assert refusal.value.reason == "no_energy"
+    residuals = (y[:200].reshape(200, -1) - 10 - x[:200] @ SLOPES) / NOISE
+    truth = (-(residuals**2) / 2 - np.log(NOISE * np.sqrt(2 * np.pi))).sum(1).mean()
+    assert abs(run.log_prob(y[:200], context=x[:200]).mean() - truth) < 0.5
+    assert abs(run.evaluation["nll_data_units"] + truth) < 0.5 + 3 * run.evaluation["nll_std_err"]

@@ -185,6 +185,7 @@ def test_a_field_is_trained_and_sampled(make, labels):
         assert not np.array_equal(run.sample(6, seed=1, label=0), run.sample(6, seed=1, label=2))
     with pytest.raises(ValueError, match="vector field"):
         run.whole_energy(model)
+    assert run.whole_field(model)(X[:5], 0.5, *[] if labels is None else [1]).shape == (5, 3)  # It compares itself with a step of the run.
 
 
 def test_the_energy_of_a_field_is_whole():

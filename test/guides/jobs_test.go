@@ -106,6 +106,17 @@ assert abs(log_prob - kelvin.open("runs/two-moons").log_prob(x)).max() < 1e-3
 	s.do(command{text: "python3 page.py"})
 }
 
+func TestFlowsGuide(t *testing.T) {
+	long(t, "docs/howto/flows.md as it stands")
+	needPython(t)
+	dir, env := checkout(t, 0)
+	write(t, dir, "page.py", strings.Join(pythonOf(t, "howto/flows.md"), "")+`
+assert abs(np.asarray(again) - x[:100]).max() < 1
+assert abs(log_prob.mean() + np.log(2 * np.pi * np.e * 10 * 15)) < 0.4  # the entropy, within four standard errors
+`)
+	newShell(t, dir, withPackage(t, dir, env)).do(command{text: "python3 page.py"})
+}
+
 // mnist makes a folder with images in the format of MNIST.
 func mnist(t *testing.T) string {
 	dir, idx := t.TempDir(), []byte{0, 0, 8, 3, 0, 0, 1, 0, 0, 0, 0, 28, 0, 0, 0, 28} // 256 images of 28 × 28 bytes

@@ -112,14 +112,16 @@ func (w *writer) translateServed(p pair, in []string) string {
 
 // scanRows adds the outputs of a graph as a loop over its rows.
 func (w *writer) scanRows(g Graph) {
-	const row = "kelvin.row"
-	input := g.Inputs[0]
-	w.values[pair{input, input}] = row
 	describe := func(name string, n *Node) message {
 		return message{}.text(valueName, name).bytes(valueType, message{}.bytes(typeTensor, message{}.ints(typeElement, w.elementType(n.DType))))
 	}
-	body := message{}.text(graphName, "row").bytes(graphInput, describe(row, input))
-	scan := message{}.text(nodeOp, "Scan").bytes(nodeAttribute, intAttribute("num_scan_inputs", 1))
+	body := message{}.text(graphName, "row")
+	for _, input := range g.Inputs {
+		row := "kelvin.row." + input.Name
+		w.values[pair{input, input}] = row
+		body = body.bytes(graphInput, describe(row, input))
+	}
+	scan := message{}.text(nodeOp, "Scan").bytes(nodeAttribute, intAttribute("num_scan_inputs", len(g.Inputs)))
 	for _, out := range g.Outputs {
 		body = body.bytes(graphOutput, describe(w.reshape(w.writeNode(out.Nodes), pair(out.Nodes).dims()[1:]), out.Nodes[0]))
 		scan = scan.text(nodeOutput, out.Name)
@@ -127,7 +129,9 @@ func (w *writer) scanRows(g Graph) {
 	scan = scan.bytes(nodeAttribute, beginAttribute("body", attributeGraph).bytes(attributeGraph, append(body, w.graph...)))
 	w.graph = nil // Its nodes are in the body.
 	clear(w.constants)
-	scan = scan.text(nodeInput, w.op("Unsqueeze", input.Name, w.list(1)))
+	for _, input := range g.Inputs {
+		scan = scan.text(nodeInput, w.op("Unsqueeze", input.Name, w.list(1)))
+	}
 	w.graph = w.graph.bytes(graphNode, scan)
 }
 

@@ -49,7 +49,7 @@ func (d Density) build(rows *graph.Node) (energy, outside *graph.Node) {
 		x = graph.ConvertDType(x, dtypes.Float64)
 	}
 	if d.Scale != nil {
-		x = graph.Mul(graph.Sub(x, graph.ConstAs(x, [][]float64{d.Shift})), graph.ConstAs(x, [][]float64{d.Scale}))
+		x = scaleRows(x, d.Shift, d.Scale)
 	}
 	var penalty *graph.Node
 	if d.Box != nil {
@@ -58,17 +58,26 @@ func (d Density) build(rows *graph.Node) (energy, outside *graph.Node) {
 	if d.Domain != nil {
 		x, penalty, outside = d.Domain.BuildPenalty(x) // An experiment has no box then.
 	}
-	var weights []*graph.Node
-	rest := d.Weights
-	for _, p := range d.OfStates.Params() {
-		weights = append(weights, graph.Reshape(graph.Const(x.Graph(), rest[:p.Size()]), p.Shape...))
-		rest = rest[p.Size():]
-	}
+	weights := buildWeights(x.Graph(), d.OfStates, d.Weights)
 	energy = graph.ConvertDType(models.At(d.OfStates, weights)(graph.ConvertDType(x, dtypes.Float32)), dtypes.Float32)
 	if penalty != nil {
 		energy = graph.Add(energy, graph.ConvertDType(penalty, dtypes.Float32))
 	}
 	return energy, outside
+}
+
+// scaleRows returns the states of rows [batch, dim].
+func scaleRows(x *graph.Node, shift, scale []float64) *graph.Node {
+	return graph.Mul(graph.Sub(x, graph.ConstAs(x, [][]float64{shift})), graph.ConstAs(x, [][]float64{scale}))
+}
+
+// buildWeights returns the parameters of a network as constants, from their flat vector.
+func buildWeights(g *graph.Graph, network models.Network, flat []float32) (weights []*graph.Node) {
+	for _, p := range network.Params() {
+		weights = append(weights, graph.Reshape(graph.Const(g, flat[:p.Size()]), p.Shape...))
+		flat = flat[p.Size():]
+	}
+	return weights
 }
 
 // buildOutputs returns those of [Density.ListOutputs].
@@ -122,11 +131,18 @@ func (d Density) Export(ctx context.Context) (content []byte, loops bool, err er
 
 // write returns a file with the named results of build, from its traces for two sizes of the batch, or for a single row.
 func (d Density) write(b *backend.Backend, names []string, build func(rows *graph.Node) []*graph.Node, batches ...int) ([]byte, error) {
-	g := onnxwriter.Graph{RowByRow: len(batches) == 1, Metadata: d.Metadata}
+	rows := func(batch int) []backend.Input {
+		return []backend.Input{{Name: "x", Shape: shapes.Make(d.InputType(), append([]int{batch}, d.Shape...)...)}}
+	}
+	return writeServed(b, rows, names, d.Metadata, batches, func(in []*graph.Node) []*graph.Node { return build(in[0]) })
+}
+
+// writeServed is [Density.write] for any inputs, which are listed for a size of the batch.
+func writeServed(b *backend.Backend, inputs func(batch int) []backend.Input, names []string, metadata map[string]string, batches []int, build func([]*graph.Node) []*graph.Node) ([]byte, error) {
+	g := onnxwriter.Graph{RowByRow: len(batches) == 1, Metadata: metadata}
 	results := make([][]*onnxwriter.Node, len(batches))
 	for i, batch := range batches {
-		rows := backend.Input{Name: "x", Shape: shapes.Make(d.InputType(), append([]int{batch}, d.Shape...)...)}
-		g.Inputs, results[i] = converter{valuesOnly: true}.trace(b, []backend.Input{rows}, func(in []*graph.Node) []*graph.Node { return build(in[0]) })
+		g.Inputs, results[i] = converter{valuesOnly: true}.trace(b, inputs(batch), build)
 	}
 	for k, name := range names {
 		g.Outputs = append(g.Outputs, onnxwriter.Output{Name: name, Nodes: [2]*onnxwriter.Node{results[0][k], results[len(batches)-1][k]}})
@@ -174,15 +190,20 @@ func (d Density) compareWithFile(b *backend.Backend, e models.Energy, content []
 	if err != nil {
 		return err
 	}
-	read, err := own.Import(content, nil)
+	return own.compareWithServed(b, content, d.Shift, d.Scale)
+}
+
+// compareWithServed returns an error unless a file has the results of a function without weights, at rows near the data of a scaling.
+func (f *Callable) compareWithServed(b *backend.Backend, content []byte, shift, scale []float64) error {
+	read, err := f.Import(content, nil)
 	if err != nil {
 		return err
 	}
-	rows := own.drawArguments(probes[0])
-	for i := 0; d.Scale != nil && i < len(rows[0]); i++ {
-		rows[0][i] = rows[0][i]/d.Scale[i%len(d.Scale)] + d.Shift[i%len(d.Shift)]
+	rows := f.drawArguments(probes[0])
+	for i := 0; len(scale) > 0 && i < len(rows[0]); i++ {
+		rows[0][i] = rows[0][i]/scale[i%len(scale)] + shift[i%len(shift)]
 	}
-	want, err := own.evaluate(b, false, rows)
+	want, err := f.evaluate(b, false, rows)
 	if err != nil {
 		return err
 	}

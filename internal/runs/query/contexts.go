@@ -278,11 +278,17 @@ func (m *Model) Close() {
 	if m.solver != nil {
 		m.solver.Close()
 	}
-	m.solver = nil
+	if m.flow != nil {
+		m.flow.Close()
+	}
+	m.solver, m.flow = nil, nil
 }
 
 // energiesGiven evaluates the points that are not unfit, with the scaled contexts x of these, or with one for all.
 func (m *Model) energiesGiven(ctx context.Context, solver *contexts.Solver, points *datasets.Dataset, x []float64, gradients bool) (*Scores, error) {
+	if m.isField() {
+		return m.flowEnergiesGiven(ctx, solver, points, x)
+	}
 	logZ, err := m.fittedLogZs(x)
 	if err != nil {
 		return nil, err

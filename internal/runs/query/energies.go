@@ -42,6 +42,7 @@ type Scores struct {
 	Missing   []int32   // [n] number of missing cells; nil if all rows are complete
 	LogProb   []float64 // [n] in nats, in the units of the data
 	LogZDoubt *Error    // why the level of LogProb is not reliable; nil if it is
+	StdErr    []float64 // [n] of Energy and LogProb, in nats, if they are estimates, as for a flow of wide rows
 	OddCells  []OddCell
 	Classes   *Classes
 	Integrals *Integrals // of each point's context, with the LogProb of a conditional model
@@ -59,6 +60,9 @@ func (m *Model) Score(ctx context.Context, points *datasets.Dataset, r ScoreRequ
 	}
 	if r.Contexts != nil {
 		return m.scoreGiven(ctx, points, r)
+	}
+	if m.needsDivergence(r) {
+		return m.scoreFlow(ctx, points, r)
 	}
 	var logZ float64
 	var doubt *Error
@@ -111,6 +115,10 @@ func (m *Model) checkScore(r ScoreRequest) error {
 		return invalid(NoLogZ, "log-prob", "log Z of a product is not known, and sampling it measures it: leave out %s and %s", Option("times"), Option("weight"))
 	case r.Outliers && !m.hasOutlierScores():
 		return failed(NoOutlierScores, "outliers", "the model has no outlier scores, want one with model.transform: auto; rank by the energy instead")
+	case r.Product.Label != nil && (!m.needsDivergence(r) || m.run.Parts.Classes == 0):
+		return invalid(InvalidOption, "label", "works only for a flow that was trained with labels, which %s is not: leave it out", m.name)
+	case m.needsDivergence(r):
+		return m.checkFlowScore(r)
 	}
 	return nil
 }
@@ -163,9 +171,6 @@ func (m *Model) checkEnergy() error {
 
 // directEnergies evaluates the model at the points that are not unfit.
 func (m *Model) directEnergies(ctx context.Context, points *datasets.Dataset, gradients bool) (*evaluate.Scores, error) {
-	if err := m.checkEnergy(); err != nil && model.EnergyOfField(m.run.Parts) == nil {
-		return nil, err
-	}
 	if m.run != nil {
 		if parts := m.run.Parts; parts.NoLaw || parts.Field() != nil {
 			fmt.Fprintf(m.Notes, "loss.kind: %s teaches an energy whose exp(-E) is no density\n", parts.Config.Loss.Kind)

@@ -20,17 +20,20 @@ type Exported struct {
 	Shape     []int  // of a row
 	Outputs   []string
 	Loops     bool   // over the rows of a batch
-	LogZDoubt *Error // why log_prob is not among them; nil if it is
+	LogZDoubt *Error // why log_prob is not among those of an energy; nil if it is
 }
 
-// Export writes the whole model of a run to an ONNX file, see [exporter.Density.Export]. Other models than plain energies of real numbers get
-// [NoExport], and a file of the run is refused. withGradient adds the gradient of the energy as the last output.
+// Export writes the whole model of a run to an ONNX file, see [exporter.Density.Export]. Other models than plain energies of real numbers and
+// fields without contexts get [NoExport], and a file of the run is refused. withGradient adds the gradient of the energy as the last output.
 func (m *Model) Export(ctx context.Context, path string, withGradient bool) (*Exported, error) {
 	if err := inputs.CheckOutputOfRun(m.run.Dir, path); err != nil {
 		return nil, err
 	}
 	refuse := func(why error) error {
 		return failed(NoExport, "", "%s has no ONNX file, because %v: `coordinator session` serves it to other programs", m.name, why)
+	}
+	if m.isField() {
+		return m.exportField(ctx, path, withGradient, refuse)
 	}
 	density, err := model.DescribeDensity(m.run.Parts, m.run.Trainer)
 	if err != nil {

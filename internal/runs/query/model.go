@@ -18,6 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/ask"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/flowdensity"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -34,8 +35,9 @@ type Model struct {
 	opened        runs.OpenOptions
 	evaluation    *evaluate.Evaluation // of the run's weights; nil if evaluationErr says why there is none
 	evaluationErr error
-	blend         *evaluate.Blend  // of the run's weights, whether it is the model or not; nil if it is not known
-	solver        *contexts.Solver // of a conditional model; nil before the first question
+	blend         *evaluate.Blend     // of the run's weights, whether it is the model or not; nil if it is not known
+	solver        *contexts.Solver    // of a conditional model; nil before the first question
+	flow          *flowdensity.Solver // of a flow without contexts; likewise
 
 	imported  *ask.Model           // nil for a run
 	file      *sampling.FileEnergy // nil unless the imported energy is from a file
@@ -101,6 +103,6 @@ func (m *Model) With(sets []string) (*Model, error) {
 	if run.Parts, err = run.Parts.With(sets); err != nil {
 		return nil, invalid(InvalidOption, "", "%v", err)
 	}
-	changed.run, changed.solver = &run, nil
+	changed.run, changed.solver, changed.flow = &run, nil, nil
 	return &changed, nil
 }

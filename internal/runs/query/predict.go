@@ -164,9 +164,6 @@ func (in Integrals) Verdict(first int) (tempering.Status, Message) {
 // scoreGiven is [Model.Score] for a conditional model. There is a context for each point, or one for all.
 func (m *Model) scoreGiven(ctx context.Context, points *datasets.Dataset, r ScoreRequest) (*Scores, error) {
 	x, n := r.Contexts, points.N()
-	if err := m.checkEnergy(); err != nil {
-		return nil, err
-	}
 	if x.N() != n && x.N() != 1 {
 		return nil, invalid(WrongContext, "", "contexts: %d of them for %d rows, want one for each row, or one for all", x.N(), n)
 	}
@@ -203,7 +200,7 @@ func (m *Model) scoreGiven(ctx context.Context, points *datasets.Dataset, r Scor
 		return scores, err
 	}
 	distinct, of := distinctRows(x)
-	_, found, err := m.solve(ctx, distinct, r.Effort, contexts.Options{})
+	found, err := m.integrateContexts(ctx, distinct, r.Effort)
 	if err != nil {
 		return nil, err
 	}

@@ -28,7 +28,7 @@ const (
 // aligned sequences start at training rows if they do not mix.
 type Starts struct {
 	Named string            // StartsData, StartsReference, StartsSubfamilies or ""
-	Rows  *datasets.Dataset // sample i starts at row i mod n; nil for none
+	Rows  *datasets.Dataset // sample i starts at row i mod n; nil for none. Those of a flow are standard normal noise, unless it is reversed.
 }
 
 func (s Starts) given() bool  { return s.Named != "" || s.Rows != nil }
@@ -36,6 +36,9 @@ func (s Starts) atRows() bool { return s.Named == StartsData || s.Rows != nil }
 
 // checkStarts refuses starts that do not suit the run or the request.
 func (m *Model) checkStarts(r SampleRequest) error {
+	if err := m.checkFlowStarts(r.Starts); err != nil {
+		return err
+	}
 	switch named := r.Starts.Named; {
 	case !r.Starts.given():
 		return nil

@@ -47,7 +47,12 @@ func (m *Model) sampleFromPoints(ctx context.Context, r SampleRequest, o model.D
 		return nil, err
 	}
 	verdict := "the runs start at " + where + " and have no ladder, so the shares of the modes may be those of the starts, not the model's"
-	if s := m.run.Parts.Config.Sampler; s.Deterministic() && !s.IsFlow() {
+	switch s := m.run.Parts.Config.Sampler; {
+	case model.IsReversed(m.run.Parts):
+		verdict = "the rows are the standard normal noise that the flow maps to the given rows"
+	case s.IsFlow():
+		verdict = "the starts were taken as standard normal noise, and the rows are its image under the flow"
+	case s.Deterministic():
 		verdict = "the rows are the ends of descents from " + where + ", and no samples of the model"
 	}
 	moved := model.MovedOf(states)

@@ -23,6 +23,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/flowdensity"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -49,6 +50,8 @@ type Model struct {
 
 	// Flow has the field and its integrator; nil for an energy, which alone has the fields above.
 	Flow *samplers.RunOptions
+	// Density gives the energies of a flow, which are normalised. The solver closes it.
+	Density *flowdensity.Solver
 }
 
 // Options say what [Solver.Solve] computes besides log Z(x).
@@ -121,7 +124,12 @@ func NewSolver(b *backend.Backend, m Model) *Solver {
 }
 
 // Close frees the programs.
-func (s *Solver) Close() { s.compiled.Close() }
+func (s *Solver) Close() {
+	s.compiled.Close()
+	if s.Density != nil {
+		s.Density.Close()
+	}
+}
 
 // Indices of random streams under rng.Sample.
 const (

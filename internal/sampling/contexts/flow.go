@@ -5,7 +5,11 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
+	"github.com/kelvin-ebm/kelvin/internal/data/columns"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/flowdensity"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -14,7 +18,7 @@ import (
 // usualFlowSteps is the work that is assumed for a sample, at least: an adaptive integrator does not say its steps in advance.
 const usualFlowSteps = 50
 
-// transport answers all contexts by independent draws of a flow, which has neither an energy nor a log Z.
+// transport answers all contexts by independent draws of a flow, which needs no log Z.
 func (p *problem) transport(ctx context.Context) error {
 	const drawsForCDF, maxDrawsOfRun, maxNumbersOfRun = 128, 1 << 16, 1 << 24
 	draws := max(1, p.Samples)
@@ -55,4 +59,22 @@ func (p *problem) flowResult(i int, states []float64) Result {
 		r.Samples = slices.Clone(states[:p.Samples*p.Dim])
 	}
 	return r
+}
+
+// FlowEnergies is [Solver.Energies] for a flow: −log p(y | x), with the standard error that an estimated divergence leaves, [rows] each.
+func (s *Solver) FlowEnergies(ctx context.Context, nodes columns.Nodes, x []float64) (energy, stdErr []float64, err error) {
+	rows := flowdensity.Rows{X: nodes.States}
+	for i := range len(nodes.States) / s.Dim {
+		rows.Contexts = append(rows.Contexts, x[i/nodes.PerRow*s.Width%len(x):][:s.Width]...)
+	}
+	logP, ofNodes, err := s.Density.LogProb(ctx, rows)
+	if err != nil {
+		return nil, nil, err
+	}
+	for ofRow := range slices.Chunk(ofNodes, nodes.PerRow) {
+		stdErr = append(stdErr, slices.Max(ofRow))
+	}
+	floats.Scale(-1, logP)
+	energy, _ = nodes.Energies(logP, nil)
+	return energy, stdErr, nil
 }
