@@ -9,9 +9,6 @@ func (f *Fleet) BeginCut() error {
 	return f.retryGenerations(f.takeCut)
 }
 
-// NoteRoom is told how a write of blobs ended.
-func (j *LedgerStore) NoteRoom(err error) { j.noteRoom(err) }
-
 // Hasten stops the Fleet's clock, so that its commands have as many steps as they may, however long these take.
 func (f *Fleet) Hasten() {
 	now := f.now()

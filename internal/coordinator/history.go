@@ -41,19 +41,20 @@ type History struct {
 	lost    map[ledger.Digest]bool // segments that could not be read when records had to be deleted
 
 	mu      sync.Mutex
-	known   []ledger.Segment // the segments in the ledger
-	sealed  []ledger.Segment // segments that do not change any more
-	lines   []Line           // the last records, in memory
-	fresh   int              // index in lines of the first one that is not in a sealed segment
-	dropped int              // number of lines that are no longer in memory
-	totals  func() []byte    // returns the counts since the start of the experiment
-	told    []byte           // the counts in the ledger
-	more    chan struct{}    // closed at the next line; nil if nothing waits
+	known   []ledger.Segment         // the segments in the ledger
+	sealed  []ledger.Segment         // segments that do not change any more
+	lines   []Line                   // the last records, in memory
+	fresh   int                      // index in lines of the first one that is not in a sealed segment
+	dropped int                      // number of lines that are no longer in memory
+	totals  func() []byte            // returns the counts since the start of the experiment
+	told    []byte                   // the counts in the ledger
+	thinned map[ledger.Digest][]byte // sealed segments that the ledger only has in thinned form, and whose blobs may be gone
+	more    chan struct{}            // closed at the next line; nil if nothing waits
 }
 
 // OpenHistory reads the history of an experiment up to a step; later steps will be repeated. blob reads a blob by its digest.
 func OpenHistory(ctx context.Context, exp ledger.Experiment, step uint64, blob func(context.Context, ledger.Digest) ([]byte, error)) (*History, error) {
-	h := &History{blob: blob, from: step, lost: map[ledger.Digest]bool{}, known: exp.History, totals: func() []byte { return exp.Totals }, told: exp.Totals}
+	h := &History{blob: blob, from: step, lost: map[ledger.Digest]bool{}, thinned: map[ledger.Digest][]byte{}, known: exp.History, totals: func() []byte { return exp.Totals }, told: exp.Totals}
 	n := len(exp.History)
 	for n > 0 && exp.History[n-1].First > step {
 		n--
@@ -180,7 +181,7 @@ func (h *History) All(ctx context.Context) (all []Line, err error) {
 
 // read returns the records of a segment. Its blob may also contain later ones, whose steps were repeated.
 func (h *History) read(ctx context.Context, s ledger.Segment) ([]Line, error) {
-	data, err := h.blob(ctx, s.Digest)
+	data, err := h.load(ctx, s.Digest)
 	var lines []Line
 	if err == nil {
 		lines, err = unpackLines(data)
@@ -189,6 +190,37 @@ func (h *History) read(ctx context.Context, s ledger.Segment) ([]Line, error) {
 		return nil, fmt.Errorf("metrics of steps %d to %d: %w", s.First, s.Last, err)
 	}
 	return slices.DeleteFunc(lines, func(l Line) bool { return l.Step > s.Last }), nil
+}
+
+// load returns the blob of a segment.
+func (h *History) load(ctx context.Context, digest ledger.Digest) ([]byte, error) {
+	h.mu.Lock()
+	data, kept := h.thinned[digest]
+	h.mu.Unlock()
+	if kept {
+		return data, nil
+	}
+	return h.blob(ctx, digest)
+}
+
+// keepThinned keeps the sealed segments in memory that a write is about to replace without sealing others: the next one needs them again.
+func (h *History) keepThinned(ctx context.Context, c *segmentWrite) error {
+	if c.seal {
+		return nil
+	}
+	for i, s := range h.sealed { // only the writer changes them
+		if i < len(c.list) && c.list[i] == s || slices.Contains(c.list, s) {
+			continue
+		}
+		data, err := h.load(ctx, s.Digest)
+		if err != nil {
+			return err
+		}
+		h.mu.Lock()
+		h.thinned[s.Digest] = data
+		h.mu.Unlock()
+	}
+	return nil
 }
 
 // segmentWrite is a write of the history: the command, and the blobs that must be durable before it.
@@ -290,7 +322,7 @@ func (h *History) next(ctx context.Context, m historyEnd) (*segmentWrite, error)
 		}
 	}
 	c.list, c.cmd = list, ledger.HistoryPut{Keep: uint32(keep), Segments: list[keep:], Totals: totals}
-	return c, nil
+	return c, h.keepThinned(ctx, c)
 }
 
 // written records that the ledger contains c.
@@ -301,6 +333,7 @@ func (h *History) written(c *segmentWrite) {
 	if !c.seal {
 		return
 	}
+	clear(h.thinned)
 	// The lines that were sealed before this write are removed from memory.
 	h.sealed, h.lines, h.dropped, h.fresh = c.list, slices.Clone(h.lines[h.fresh:]), h.dropped+h.fresh, c.taken-h.fresh
 }

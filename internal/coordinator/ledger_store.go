@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/blobs"
@@ -27,8 +26,7 @@ type LedgerStore struct {
 	lead context.Context
 	cost func(checkpoint.Cut, time.Duration)
 
-	tell func(full error) // see TellFull; may be nil
-	full atomic.Bool      // there was not enough space for the last blobs
+	disks diskWait
 
 	history  *History               // nil: there is none
 	attached map[string]*attachment // by name
@@ -41,20 +39,6 @@ var _ Store = (*LedgerStore)(nil)
 // the chains, without their states.
 func NewLedgerStore(lead context.Context, node *consensus.Node, exp ledger.ID, cost func(checkpoint.Cut, time.Duration)) *LedgerStore {
 	return &LedgerStore{node: node, exp: exp, lead: lead, cost: cost}
-}
-
-// TellFull sets a function that is called with an error when too few coordinators have disk space for blobs, and with nil when there is
-// enough space again. Several goroutines may call the function at the same time. TellFull must be called before the first write.
-func (j *LedgerStore) TellFull(tell func(full error)) { j.tell = tell }
-
-// noteRoom calls the function of TellFull if the result for the last blobs has changed.
-func (j *LedgerStore) noteRoom(err error) {
-	full := errors.Is(err, consensus.ErrFull) || errors.Is(err, blobs.ErrFull)
-	if j.tell == nil || !full && (err != nil || !j.full.Load()) { // another error has nothing to do with space
-		return
-	}
-	j.full.Store(full)
-	j.tell(err)
 }
 
 // apply proposes a command until its outcome is known. A repetition of a command has no effect.
@@ -276,17 +260,21 @@ func (c *ledgerCommitment) Done() bool {
 	}
 }
 
-// put makes the blobs for a new entry durable. This node keeps them until release is called.
+// put makes the blobs for a new entry durable. The nodes keep them until release is called.
 func (j *LedgerStore) put(data [][]byte) (release func(), err error) {
+	if len(data) == 0 { // this needs no disk for blobs
+		return func() {}, nil
+	}
 	return j.durably(func() (func(), error) { return j.node.PutBlobs(j.lead, data...) })
 }
 
 // durably repeats put while too few nodes take the blobs.
 func (j *LedgerStore) durably(put func() (release func(), err error)) (release func(), err error) {
-	err = j.retryWhile(func() (again bool, err error) { // a node may be restarting
-		release, err = put()
-		j.noteRoom(err)
-		return errors.Is(err, blobs.ErrNoQuorum), err
+	err = j.disks.repeat(func() error {
+		return j.retryWhile(func() (again bool, err error) { // a node may be restarting
+			release, err = put()
+			return errors.Is(err, blobs.ErrNoQuorum) && !blobs.IsDiskFault(err), err
+		})
 	})
 	return release, j.deposed(err)
 }

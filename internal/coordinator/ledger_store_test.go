@@ -5,11 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
-	"github.com/kelvin-ebm/kelvin/internal/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
@@ -252,18 +250,5 @@ func TestReplicasGoOnAfterARestore(t *testing.T) {
 	train(t, f, steps)
 	if got := digest(t, f); got != want {
 		t.Errorf("digest %.12s, want %.12s", got, want)
-	}
-}
-
-func TestLedgerStoreTellsOfFullDisks(t *testing.T) {
-	store := coordinator.NewLedgerStore(t.Context(), nil, ledger.ID{}, nil)
-	var told []error
-	store.TellFull(func(full error) { told = append(told, full) })
-	others := fmt.Errorf("%w: b: %w", blobs.ErrNoQuorum, blobs.ErrFull)
-	for _, err := range []error{nil, blobs.ErrNoQuorum, others, blobs.ErrNoQuorum, consensus.ErrFull, nil, nil} {
-		store.NoteRoom(err)
-	}
-	if want := []error{others, consensus.ErrFull, nil}; !slices.Equal(told, want) {
-		t.Errorf("%v, want %v", told, want)
 	}
 }

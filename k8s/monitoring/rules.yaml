@@ -32,6 +32,13 @@ groups:
         annotations:
           summary: "Commits on {{ $labels.instance }} take more than 50 ms: its disk is too slow or too busy"
           runbook_url: https://github.com/kelvin-ebm/kelvin/blob/main/docs/alerts.md#kelvinslowcommits
+      - alert: KelvinCannotStore
+        expr: kelvin_disk_fault > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} cannot store checkpoints: `coordinator get members` says what is wrong with its disk"
+          runbook_url: https://github.com/kelvin-ebm/kelvin/blob/main/docs/alerts.md#kelvincannotstore
       - alert: KelvinBlobDamaged
         expr: increase(kelvin_blob_corrupt_total[1h]) > 0
         labels: {severity: warn}

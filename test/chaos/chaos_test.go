@@ -34,7 +34,7 @@ type size struct {
 
 var (
 	short = size{3, 4, Commonest, 10, 7 * time.Second, []string{ladder, groups}, 500, false}
-	long  = size{3, 8, Everything, 60, 30 * time.Second, []string{ladder, groups, wide, columns}, 6000, true}
+	long  = size{3, 8, Everything, 63, 30 * time.Second, []string{ladder, groups, wide, columns}, 6000, true}
 )
 
 // The experiments: chains whose states move between replicas; groups whose parameters are averaged with momentum and sent with errors that
@@ -152,7 +152,12 @@ func TestNoRunDiffersForItsFaults(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer cluster.Close()
-	report, err := cluster.Run(t.Context(), experiments, Plan(seed, size.deck, size.faults, size.longest), t.Logf)
+	faults := Plan(seed, size.deck, size.faults, size.longest)
+	if err := CanSpoilDisks(); err != nil {
+		t.Logf("without faults of disks: %v", err)
+		faults = slices.DeleteFunc(faults, func(f Fault) bool { return slices.Contains(diskKinds, f.Kind) })
+	}
+	report, err := cluster.Run(t.Context(), experiments, faults, t.Logf)
 	t.Logf("\n%s", report)
 	if err != nil {
 		t.Errorf("KELVIN_CHAOS_SEED=%d: %v\n%s", seed, err, cluster.Logs(30))
@@ -170,6 +175,19 @@ func TestAcknowledgedCommandsOutliveAnOlderDisk(t *testing.T) {
 func TestAnotherLeadsWhenTheLeadersCertificateEnds(t *testing.T) {
 	testlength.Heavy(t)
 	struck(t, Fault{Kind: ExpireLeader, Gap: 20, Hold: 5 * time.Second})
+}
+
+// The leader's disk has no room, no inodes, or is read-only: another coordinator leads, the training goes on, and the first one recovers.
+func TestAnotherLeadsWhenTheLeaderCannotStore(t *testing.T) {
+	testlength.Heavy(t)
+	if err := CanSpoilDisks(); err != nil {
+		t.Skip(err)
+	}
+	var faults []Fault
+	for _, kind := range diskKinds {
+		faults = append(faults, Fault{Kind: kind, Gap: 20, Hold: 2 * time.Second})
+	}
+	struck(t, faults...)
 }
 
 // Clocks jump by days and years: beyond the end of certificates and credentials, and before their beginning.

@@ -50,6 +50,16 @@ const (
 	HangCard          Kind = "hang a card"
 )
 
+// The faults of the disk with the leader's blobs. They last until another coordinator leads, and then for Fault.Hold.
+const (
+	FillLeaderDisk     Kind = "fill leader's disk"
+	UseLeaderInodes    Kind = "use up leader's inodes"
+	ReadOnlyLeaderDisk Kind = "make leader's disk read-only"
+)
+
+// diskKinds need mount namespaces.
+var diskKinds = []Kind{FillLeaderDisk, UseLeaderInodes, ReadOnlyLeaderDisk}
+
 // The partial partitions. They last until the training has made new steps, and at least for Fault.Hold.
 const (
 	BreakFollowers       Kind = "break follower-follower"
@@ -81,6 +91,7 @@ var kinds = []Kind{
 	KillReplica, KillReplicas, KillFollower, KillLeader, KillLeaderReplica, KillCoordinators, CrashReplica, CrashLeader, LoseReplica, LoseLeader,
 	FreezeReplica, FreezeFollower, FreezeLeader, EndReplica, EndLeader, CutReplica, CutFollower, CutLeader, PartLeader, MuteLeader,
 	Delay, Narrow, Reset, Abandon, RestoreFollower, RestoreLeader, RestoreAlone, ExpireFollower, ExpireLeader, JumpReplica, JumpFollower, JumpLeader,
+	FillLeaderDisk, UseLeaderInodes, ReadOnlyLeaderDisk,
 }
 
 // cardKinds need [ClusterConfig.Cards], and are in no deck.
@@ -115,12 +126,13 @@ var Commonest = Deck{
 	RestoreAlone: 1, ExpireLeader: 1,
 }
 
-// Everything has every kind. It needs certificates, and programs whose clocks can jump.
+// Everything has every kind. It needs certificates, mount namespaces, and programs whose clocks can jump.
 var Everything = Deck{
 	KillReplica: 4, KillReplicas: 2, KillFollower: 2, KillLeader: 4, KillLeaderReplica: 2, KillCoordinators: 1, LoseReplica: 2, LoseLeader: 2,
 	FreezeReplica: 3, FreezeFollower: 1, FreezeLeader: 3, EndReplica: 2, EndLeader: 2, CutReplica: 2, CutFollower: 1, CutLeader: 3,
 	PartLeader: 2, MuteLeader: 1, Delay: 2, Narrow: 1, Reset: 2, Abandon: 2, CrashReplica: 1, CrashLeader: 1,
 	RestoreFollower: 2, RestoreLeader: 2, RestoreAlone: 1, ExpireFollower: 1, ExpireLeader: 2, JumpReplica: 1, JumpFollower: 1, JumpLeader: 2,
+	FillLeaderDisk: 1, UseLeaderInodes: 1, ReadOnlyLeaderDisk: 1,
 }
 
 // Plan draws n faults. Like a deck of cards, all kinds are used before they are shuffled again, so that none is left out. No Hold is longer
@@ -145,7 +157,7 @@ func Plan(seed uint64, deck Deck, n int, maxDuration time.Duration) []Fault {
 		switch word, _, _ := strings.Cut(string(f.Kind), " "); word {
 		case "freeze":
 			f.Hold = between(time.Second, min(30*time.Second, maxDuration))
-		case "cut", "part", "mute", "lose", "delay", "narrow", "restore", "expire", "jump":
+		case "cut", "part", "mute", "lose", "delay", "narrow", "restore", "expire", "jump", "fill", "use", "make":
 			f.Hold = between(time.Second, min(10*time.Second, maxDuration))
 		case "kill", "end":
 			f.Hold = between(0, min(3*time.Second, maxDuration))

@@ -7,6 +7,9 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -40,7 +43,10 @@ func (p *Place) Use(program string) {
 }
 
 // Start starts the process; it must not be running.
-func (p *Place) Start() error {
+func (p *Place) Start() error { return p.startWithin(nil) }
+
+// startWithin is Start through a command that gets the command line as further arguments, and replaces itself by it.
+func (p *Place) startWithin(wrapper []string) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.process != nil {
@@ -51,7 +57,8 @@ func (p *Place) Start() error {
 		return fmt.Errorf("chaos: start %s: %w", p.Name, err)
 	}
 	defer log.Close() // the process has its own copy
-	cmd := exec.Command(p.program, p.args...)
+	line := slices.Concat(wrapper, []string{p.program}, p.args)
+	cmd := exec.Command(line[0], line[1:]...)
 	cmd.Stdout, cmd.Stderr = log, log
 	cmd.Env = append(os.Environ(), "GOMAXPROCS=1", "KELVIN_NO_INSTALL=1", "NO_COLOR=1")
 	cmd.Env = append(cmd.Env, p.env...)
@@ -97,7 +104,34 @@ func (p *Place) Running() bool {
 }
 
 // Freeze stops the process, Thaw continues it: SIGSTOP and SIGCONT.
-func (p *Place) Freeze() error { return p.signal(syscall.SIGSTOP, false) }
+func (p *Place) Freeze() error {
+	if err := p.signal(syscall.SIGSTOP, false); err != nil {
+		return err
+	}
+	for end := time.Now().Add(time.Minute); p.moves() && time.Now().Before(end); { // so that its files can be copied
+		time.Sleep(time.Millisecond)
+	}
+	return nil
+}
+
+// moves reports whether a thread of the process has not stopped.
+func (p *Place) moves() bool {
+	threads, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/status", p.pid()))
+	return slices.ContainsFunc(threads, func(path string) bool {
+		status, err := os.ReadFile(path)
+		return err == nil && !strings.Contains(string(status), "State:\tT")
+	})
+}
+
+// pid returns the id of the process; 0 if none is running.
+func (p *Place) pid() int {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.process == nil {
+		return 0
+	}
+	return p.process.Pid
+}
 
 // Thaw undoes Freeze.
 func (p *Place) Thaw() error { return p.signal(syscall.SIGCONT, false) }

@@ -181,7 +181,7 @@ func (r *run) suffer(ctx context.Context, f Fault) error {
 	if err := r.command(ctx, f.Hold); err != nil { // meanwhile the watch checks what happens
 		return err
 	}
-	if slices.Contains(linkKinds, f.Kind) {
+	if slices.Contains(linkKinds, f.Kind) || slices.Contains(diskKinds, f.Kind) {
 		if err := r.awaitNewSteps(ctx); err != nil {
 			return fmt.Errorf("while it lasts: %w", err)
 		}
@@ -364,6 +364,11 @@ func (r *run) verify(ctx context.Context, client *api.Client) (digest string, er
 	if int64(last.Step) < before {
 		return fail(fmt.Errorf("it is of step %d, and that of step %d was acknowledged", last.Step, before))
 	}
+	digests := []string{last.Manifest}
+	for _, p := range last.Parts {
+		digests = append(digests, p.Digest)
+	}
+	defer client.KeepBlobs(ctx, digests)()
 	blob := func(digest string) ([]byte, error) {
 		var b bytes.Buffer
 		_, err := client.Blob(ctx, digest, &b)

@@ -128,6 +128,8 @@ func (c *Cluster) strike(ctx context.Context, f Fault) (whom string, heal func()
 		return c.restore(ctx, leader)
 	case RestoreAlone:
 		return c.restoreAlone(ctx, leader, followers)
+	case FillLeaderDisk, UseLeaderInodes, ReadOnlyLeaderDisk:
+		return c.spoilDisk(ctx, follower, f.Kind)
 	case ExpireFollower:
 		return c.expire(follower)
 	case ExpireLeader:

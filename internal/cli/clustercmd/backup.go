@@ -110,7 +110,9 @@ func backupInto(ctx context.Context, cmd *cobra.Command, c *api.Client, dir stri
 		if err != nil {
 			return err
 		}
+		release := c.KeepBlobs(ctx, moment.Manifest.Blobs)
 		added, err := folder.Add(ctx, moment, fetch)
+		release()
 		if fault, is := errors.AsType[*api.Error](err); is && fault.Code == api.NotFound && try < backupTries {
 			continue // files that were copied are kept
 		}

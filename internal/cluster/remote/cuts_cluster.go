@@ -70,6 +70,20 @@ func (s ClusterCuts) Load(ctx context.Context, step int) (*checkpoint.Cut, error
 	return s.Read(ctx, cut)
 }
 
+// keep keeps the blobs of a cut on the coordinators until release is called, since a running experiment replaces them.
+func (s ClusterCuts) keep(ctx context.Context, cut api.Cut) (release func()) {
+	digests := []string{cut.Manifest}
+	for _, p := range cut.Parts {
+		digests = append(digests, p.Digest)
+	}
+	if cut.Experiment != nil {
+		for _, d := range ledger.Files([]byte(cut.Experiment.YAML)) {
+			digests = append(digests, d.String())
+		}
+	}
+	return s.Client.KeepBlobs(ctx, digests)
+}
+
 func (s ClusterCuts) Kept(ctx context.Context) ([]checkpoint.Tensor, error) {
 	cut, err := s.Describe(ctx, LastCut)
 	if err != nil || cut.Experiment.Phase != api.Completed {
@@ -85,6 +99,7 @@ func (s ClusterCuts) Kept(ctx context.Context) ([]checkpoint.Tensor, error) {
 
 // Read reads a cut that the coordinators have described, and verifies the hash of every part.
 func (s ClusterCuts) Read(ctx context.Context, cut api.Cut) (*checkpoint.Cut, error) {
+	defer s.keep(ctx, cut)()
 	manifest, err := s.Blob(ctx, cut.Manifest)
 	if err != nil {
 		return nil, fmt.Errorf("checkpoint of step %d: %s: %w", cut.Step, checkpoint.Manifest, err)

@@ -30,6 +30,7 @@ func ExportRun(ctx context.Context, c *api.Client, name string, step int, dir, v
 	if err != nil {
 		return found, err
 	}
+	defer source.keep(ctx, found)()
 	return found, writeRun(ctx, source, found, dir, version, out)
 }
 

@@ -109,7 +109,7 @@ func (r *Replicator) gather(digest ledger.Digest, peers []Peer) error {
 			if err = g.pull(p); err == nil {
 				return g.in.commit(r.ctx)
 			}
-			if r.ctx.Err() != nil || errors.Is(err, ErrTooLarge) || errors.Is(err, ErrFull) || errors.Is(err, errBroken) || g.in != nil && g.in.err != nil {
+			if r.ctx.Err() != nil || errors.Is(err, ErrTooLarge) || IsDiskFault(err) || errors.Is(err, errBroken) || g.in != nil && g.in.err != nil {
 				return err
 			}
 			if g.position() > before {

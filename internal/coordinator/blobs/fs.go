@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"syscall"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
@@ -37,25 +38,25 @@ type File interface {
 	Sync() error     // makes everything about the file durable
 }
 
-// system is the FS of the operating system.
-type system struct{}
+// System is the FS of the operating system.
+type System struct{}
 
 // Mkdir removes the permissions of other users, also from an existing folder: blobs contain weights and data. A folder that belongs to
 // another user, such as the mount of a volume, keeps its permissions.
-func (system) Mkdir(dir string) error {
+func (System) Mkdir(dir string) error {
 	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
 		return err
 	}
 	if err := os.Mkdir(dir, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
 		return err
 	}
-	if err := os.Chmod(dir, 0o700); err != nil && !errors.Is(err, fs.ErrPermission) {
+	if err := os.Chmod(dir, 0o700); err != nil && !errors.Is(err, fs.ErrPermission) && !errors.Is(err, syscall.EROFS) {
 		return err
 	}
 	return nil
 }
 
-func (system) Create(path string, uncached bool) (File, error) {
+func (System) Create(path string, uncached bool) (File, error) {
 	const flags = os.O_RDWR | os.O_CREATE | os.O_EXCL
 	if uncached {
 		f, err := createUncached(path, flags, 0o444)
@@ -70,7 +71,7 @@ func (system) Create(path string, uncached bool) (File, error) {
 	return diskFile{f}, nil
 }
 
-func (system) Open(path string) (File, error) {
+func (System) Open(path string) (File, error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
@@ -78,7 +79,7 @@ func (system) Open(path string) (File, error) {
 	return diskFile{f}, nil
 }
 
-func (system) List(dir string) ([]string, error) {
+func (System) List(dir string) ([]string, error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, err
@@ -90,7 +91,7 @@ func (system) List(dir string) ([]string, error) {
 	return names, nil
 }
 
-func (system) Size(path string) (int64, error) {
+func (System) Size(path string) (int64, error) {
 	info, err := os.Stat(path)
 	if err != nil {
 		return 0, err
@@ -98,11 +99,11 @@ func (system) Size(path string) (int64, error) {
 	return info.Size(), nil
 }
 
-func (system) Rename(from, to string) error                     { return os.Rename(from, to) }
-func (system) Remove(path string) error                         { return os.Remove(path) }
-func (system) Link(from, to string) error                       { return os.Link(from, to) }
-func (system) SyncDir(dir string) error                         { return files.SyncDir(dir) }
-func (system) Usage(dir string) (free, total uint64, err error) { return files.DiskUsage(dir) }
+func (System) Rename(from, to string) error                     { return os.Rename(from, to) }
+func (System) Remove(path string) error                         { return os.Remove(path) }
+func (System) Link(from, to string) error                       { return os.Link(from, to) }
+func (System) SyncDir(dir string) error                         { return files.SyncDir(dir) }
+func (System) Usage(dir string) (free, total uint64, err error) { return files.DiskUsage(dir) }
 
 type diskFile struct{ *os.File }
 

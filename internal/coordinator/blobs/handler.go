@@ -13,6 +13,9 @@ import (
 // prefix is the URL path under which peers find a store's blobs.
 const prefix = "/blobs/"
 
+// pinnedHeader marks a PUT of a blob that the sender has pinned. Any other is an upload.
+const pinnedHeader = "Kelvin-Pinned"
+
 // answers maps the errors that peers send each other to HTTP statuses.
 var answers = []struct {
 	status int
@@ -22,6 +25,7 @@ var answers = []struct {
 	{http.StatusRequestEntityTooLarge, ErrTooLarge},
 	{http.StatusUnprocessableEntity, ErrMismatch},
 	{http.StatusInsufficientStorage, ErrFull},
+	{http.StatusServiceUnavailable, ErrUnwritable},
 }
 
 // Handler answers the peers' requests: GET and HEAD of /blobs/<hex>, with ranges, and PUT. PUT answers 204 when the blob is durable on this
@@ -63,7 +67,11 @@ func (s *Store) servePut(w http.ResponseWriter, r *http.Request) {
 	}
 	body := &upload{Reader: r.Body, control: http.NewResponseController(w), stall: s.stall}
 	said := time.Now()
-	err = s.put(r.Context(), digest, r.ContentLength, body, func(context.Context, int) error {
+	put := s.upload
+	if r.Header.Get(pinnedHeader) != "" {
+		put = s.put
+	}
+	err = put(r.Context(), digest, r.ContentLength, body, func(context.Context, int) error {
 		if time.Since(said) > s.stall/4 { // verifying a large blob takes a long time: the sender must not give up
 			w.WriteHeader(http.StatusProcessing)
 			said = time.Now()

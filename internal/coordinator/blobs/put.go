@@ -9,7 +9,6 @@ import (
 	"io"
 	"path/filepath"
 	"sync"
-	"syscall"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
@@ -28,16 +27,37 @@ var slices1M = sync.Pool{New: func() any { return new([sliceSize]byte) }}
 
 // Put stores a blob; when it returns nil, the blob is durable on this node. If the blob already exists, Put does not read r: it verifies
 // the existing copy and restarts its grace period. Errors: ErrMismatch if r does not have the given digest and size, ErrTooLarge, ErrFull,
-// errBroken, and those of r, of ctx and of the disk. After an error no part of the blob is kept.
+// ErrUnwritable, errBroken, and those of r and of ctx. After an error no part of the blob is kept. The blob is an upload, see [Store.Claim].
 func (s *Store) Put(ctx context.Context, digest ledger.Digest, size int64, r io.Reader) error {
+	if err := s.upload(ctx, digest, size, r, nil); err != nil {
+		return fmt.Errorf("blobs: put %s: %w", digest, err)
+	}
+	return nil
+}
+
+// PutPinned is Put for a blob that the caller has pinned. Nothing protects it after the pin.
+func (s *Store) PutPinned(ctx context.Context, digest ledger.Digest, size int64, r io.Reader) error {
 	if err := s.put(ctx, digest, size, r, nil); err != nil {
 		return fmt.Errorf("blobs: put %s: %w", digest, err)
 	}
 	return nil
 }
 
-// put implements Put; for step see verify.
+// upload implements Put; for step see verify.
+func (s *Store) upload(ctx context.Context, digest ledger.Digest, size int64, r io.Reader, step func(context.Context, int) error) error {
+	defer s.Pin(digest)()
+	err := s.put(ctx, digest, size, r, step)
+	if err == nil {
+		s.noteUpload(digest)
+	}
+	return err
+}
+
+// put implements PutPinned; for step see verify.
 func (s *Store) put(ctx context.Context, digest ledger.Digest, size int64, r io.Reader, step func(context.Context, int) error) error {
+	if s.Hangs() {
+		return ErrHangs
+	}
 	have, err := s.whole(ctx, digest, size, step)
 	if have || err != nil {
 		return err
@@ -106,6 +126,9 @@ func (s *Store) begin(digest ledger.Digest, size int64) (*ingest, error) {
 	if size < 0 || size > s.maxBlob {
 		return nil, fmt.Errorf("%w: %d bytes, want at most %d", ErrTooLarge, size, s.maxBlob)
 	}
+	if s.Hangs() {
+		return nil, ErrHangs
+	}
 	dir, err := s.shard(digest)
 	if err != nil {
 		return nil, err
@@ -114,19 +137,20 @@ func (s *Store) begin(digest ledger.Digest, size int64) (*ingest, error) {
 	s.serial++
 	path := filepath.Join(dir, fmt.Sprintf("%s.%d%s", digest, s.serial, tempSuffix))
 	s.pending += size
-	pending := s.pending
 	s.mu.Unlock()
 	in := &ingest{s: s, digest: digest, size: size, path: path, sum: sha256.New()}
-	free, total, err := s.fs.Usage(s.dir)
-	if err == nil && s.full(free-min(free, uint64(pending)), total) {
-		err = fmt.Errorf("%w: %d of %d bytes free for %d more, want %d left", ErrFull, free, total, pending, reserved(s.reserve, total))
+	fits, err := s.Fits(0) // its size is pending
+	if err == nil && !fits {
+		err = s.Refuse(size)
 	}
 	if err == nil {
-		in.file, err = s.fs.Create(path, size >= uncached)
+		if in.file, err = s.fs.Create(path, size >= uncached); err != nil {
+			err = s.noteFailure(err, size)
+		}
 	}
 	if err != nil {
 		in.close()
-		return nil, diskError(err)
+		return nil, err
 	}
 	return in, nil
 }
@@ -140,7 +164,7 @@ func (s *Store) shard(digest ledger.Digest) (string, error) {
 		return dir, err
 	}
 	if err := s.fs.Mkdir(dir); err != nil {
-		return "", diskError(err)
+		return "", s.noteFailure(err, 0)
 	}
 	if err := s.fs.SyncDir(s.dir); err != nil {
 		return "", s.fail("sync of "+s.dir, err)
@@ -222,7 +246,7 @@ func (in *ingest) write(ctx context.Context, slice []byte) error {
 		err = io.ErrShortWrite
 	}
 	if err != nil {
-		in.err = diskError(err)
+		in.err = in.s.noteFailure(err, in.size)
 		return in.err
 	}
 	in.n += int64(n)
@@ -262,7 +286,7 @@ func (in *ingest) commit(ctx context.Context) error {
 	file := in.file
 	in.file = nil
 	if err := file.Close(); err != nil {
-		in.err = diskError(err)
+		in.err = in.s.noteFailure(err, in.size)
 		return in.err
 	}
 	if err := in.publish(); err != nil {
@@ -282,7 +306,7 @@ func (in *ingest) publish() error {
 		return err
 	}
 	if err := s.fs.Rename(in.path, final); err != nil {
-		return diskError(err)
+		return s.noteFailure(err, in.size)
 	}
 	in.path = ""
 	if err := s.fs.SyncDir(filepath.Dir(final)); err != nil {
@@ -295,7 +319,9 @@ func (in *ingest) publish() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.serial++
-	s.index[in.digest] = entry{size: in.size, id: s.serial, since: time.Now()}
+	e := s.index[in.digest] // another put of the same content may have been an upload
+	e.size, e.id, e.since, e.used = in.size, s.serial, time.Now(), Mark(s.serial)
+	s.index[in.digest] = e
 	delete(s.missing, in.digest)
 	s.counts.Ingested++
 	s.counts.IngestedBytes += uint64(in.size)
@@ -313,14 +339,6 @@ func (in *ingest) close() {
 	if in.path != "" {
 		_ = in.s.fs.Remove(in.path) // if this fails, the next Open removes it
 	}
-}
-
-// diskError replaces the error of a full disk by ErrFull.
-func diskError(err error) error {
-	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
-		return fmt.Errorf("%w: %w", ErrFull, err)
-	}
-	return err
 }
 
 // bucket limits a speed, and allows bursts of up to a third of a second. A bucket with only a rate is full.

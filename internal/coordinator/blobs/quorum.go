@@ -24,13 +24,13 @@ import (
 // possibly at the same time, and also after PutQuorum has returned. Errors: those of Store.Put for this node, ErrNoQuorum, ErrClosed, and
 // that of ctx. After an error the blob may be on some nodes, where GC removes it.
 func (r *Replicator) PutQuorum(ctx context.Context, digest ledger.Digest, size int64, open func() (io.ReadCloser, error)) error {
-	err := r.putQuorum(ctx, digest, size, open, func(ctx context.Context, read *atomic.Int64) error {
+	err := r.putQuorum(ctx, digest, size, false, open, func(ctx context.Context, read *atomic.Int64) error {
 		body, err := open()
 		if err != nil {
 			return err
 		}
 		defer body.Close()
-		return r.store.put(ctx, digest, size, &counted{body, read}, nil)
+		return r.store.upload(ctx, digest, size, &counted{body, read}, nil)
 	})
 	if err != nil {
 		return fmt.Errorf("blobs: put %s: %w", digest, err)
@@ -40,6 +40,15 @@ func (r *Replicator) PutQuorum(ctx context.Context, digest ledger.Digest, size i
 
 // Spread copies a blob of this store to a quorum, as PutQuorum does.
 func (r *Replicator) Spread(ctx context.Context, digest ledger.Digest) error {
+	return r.spread(ctx, digest, false)
+}
+
+// SpreadPinned is Spread for a blob that the caller has pinned. It is no upload for the peers, which must ask before they remove it.
+func (r *Replicator) SpreadPinned(ctx context.Context, digest ledger.Digest) error {
+	return r.spread(ctx, digest, true)
+}
+
+func (r *Replicator) spread(ctx context.Context, digest ledger.Digest, pinned bool) error {
 	b, err := r.store.open(digest)
 	if err == nil {
 		err = b.Close()
@@ -49,7 +58,7 @@ func (r *Replicator) Spread(ctx context.Context, digest ledger.Digest) error {
 			c, _, err := r.store.Open(digest)
 			return c, err
 		}
-		err = r.putQuorum(ctx, digest, b.size, open, func(ctx context.Context, _ *atomic.Int64) error {
+		err = r.putQuorum(ctx, digest, b.size, pinned, open, func(ctx context.Context, _ *atomic.Int64) error {
 			whole, err := r.store.whole(ctx, digest, b.size, nil)
 			if err == nil && !whole {
 				err = ErrCorrupt
@@ -69,6 +78,7 @@ type quorumWrite struct {
 	ctx    context.Context // may outlive the call, and ends with the replicator
 	digest ledger.Digest
 	size   int64
+	pinned bool
 	open   func() (io.ReadCloser, error)
 	need   int // number of peers that must have it: a majority of all nodes, minus this one
 
@@ -88,10 +98,10 @@ type peerWrite struct {
 }
 
 // putQuorum runs here for this node, which may count the bytes that it reads, and sends the content from open to the voters.
-func (r *Replicator) putQuorum(ctx context.Context, digest ledger.Digest, size int64, open func() (io.ReadCloser, error), here func(context.Context, *atomic.Int64) error) error {
+func (r *Replicator) putQuorum(ctx context.Context, digest ledger.Digest, size int64, pinned bool, open func() (io.ReadCloser, error), here func(context.Context, *atomic.Int64) error) error {
 	voters := slices.DeleteFunc(slices.Clone(r.peers()), func(p Peer) bool { return !p.Voter })
 	p := &quorumWrite{
-		Replicator: r, digest: digest, size: size, open: open, need: (len(voters) + 1) / 2,
+		Replicator: r, digest: digest, size: size, pinned: pinned, open: open, need: (len(voters) + 1) / 2,
 		rest: voters, done: make(chan error, len(voters)), local: make(chan error, 1),
 	}
 	running, cancel := context.WithCancelCause(r.ctx)
@@ -150,7 +160,7 @@ func (p *quorumWrite) ask(n int) error {
 		err := p.spawn(func() {
 			defer p.running.Done()
 			began := time.Now()
-			err := p.send(p.ctx, peer, p.digest, p.size, p.open, &s.moved)
+			err := p.send(p.ctx, peer, p.digest, p.size, p.pinned, p.open, &s.moved)
 			if err != nil {
 				err = fmt.Errorf("%s: %w", peer.Name, err)
 			}
@@ -230,7 +240,7 @@ func (p *quorumWrite) lag() bool {
 }
 
 // send writes a blob to a peer and counts the bytes sent.
-func (r *Replicator) send(ctx context.Context, p Peer, digest ledger.Digest, size int64, open func() (io.ReadCloser, error), moved *atomic.Int64) error {
+func (r *Replicator) send(ctx context.Context, p Peer, digest ledger.Digest, size int64, pinned bool, open func() (io.ReadCloser, error), moved *atomic.Int64) error {
 	ctx, alive := r.watch(ctx)
 	defer alive.end()
 	body := func() (io.ReadCloser, error) {
@@ -248,6 +258,9 @@ func (r *Replicator) send(ctx context.Context, p Peer, digest ledger.Digest, siz
 	req, err := http.NewRequestWithContext(ctx, http.MethodPut, p.URL+prefix+digest.String(), http.NoBody)
 	if err != nil {
 		return err
+	}
+	if pinned {
+		req.Header.Set(pinnedHeader, "1")
 	}
 	if size > 0 { // otherwise the client would not send the length
 		if req.Body, err = body(); err != nil {

@@ -205,7 +205,7 @@ func (s *Store) copy(ctx context.Context, digest ledger.Digest, path string) (er
 	defer b.Close()
 	f, err := s.fs.Create(path, false)
 	if err != nil {
-		return diskError(err)
+		return s.explain(filepath.Dir(path), err)
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	for {
@@ -216,8 +216,11 @@ func (s *Store) copy(ctx context.Context, digest ledger.Digest, path string) (er
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
+		if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
+			return fmt.Errorf("%w: %w", ErrFull, err)
+		}
 		if err != nil {
-			return diskError(err)
+			return err
 		}
 	}
 }

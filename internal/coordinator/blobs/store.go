@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"maps"
+	"math"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -28,7 +29,6 @@ var (
 	ErrCorrupt  = errors.New("blob is damaged")                        // the copy was moved away, and the blob counts as missing
 	ErrMismatch = errors.New("content is not what was announced")      // wrong digest or size; nothing is kept
 	ErrTooLarge = errors.New("blob too large")                         //
-	ErrFull     = errors.New("disk is full")                           // or nearly so
 	errBroken   = errors.New("disk failed to make a write durable")    // no more writes are possible: the process should end
 	ErrNoQuorum = errors.New("no quorum of coordinators has the blob") // the blob may be on some of them
 	ErrClosed   = errors.New("replicator is closed")
@@ -42,6 +42,8 @@ type Config struct {
 	MaxBlob   int64         // largest blob in bytes; 0: Limit
 	Reserve   float64       // fraction of the disk that new blobs must leave free, at most 20 GB; 0: 0.1
 	Grace     time.Duration // grace period: how long GC keeps an unreferenced blob; 0: ten minutes
+	Patience  time.Duration // how long a call of the disk may take before it counts as hanging; 0: ten seconds
+	LogDir    string        // a folder whose disk this node needs too, for [Store.Probe]; "" for none
 	FS        FS            // nil: the operating system's
 	Log       *slog.Logger  // for damaged copies; nil: nothing is logged
 }
@@ -63,20 +65,23 @@ const (
 
 // Store holds the blobs of one node, in <dir>/ab/<hex>. It is safe for concurrent use. Each folder may only be used by one store.
 type Store struct {
-	dir     string
-	maxBlob int64
-	reserve float64
-	grace   time.Duration
-	fs      FS
-	log     *slog.Logger
-	writes  bucket
-	scrubs  bucket
-	stall   time.Duration // largest time without a byte in an upload
-	unit    int64         // bytes between syncs
-	slots   chan struct{} // slots for writers to the disk
-	started time.Time
-	broken  chan struct{} // closed after a sync has failed
-	wake    chan struct{} // gets a value when a blob is missing
+	dir      string
+	maxBlob  int64
+	reserve  float64
+	grace    time.Duration
+	patience time.Duration
+	logDir   string
+	health   health
+	fs       FS
+	log      *slog.Logger
+	writes   bucket
+	scrubs   bucket
+	stall    time.Duration // largest time without a byte in an upload
+	unit     int64         // bytes between syncs
+	slots    chan struct{} // slots for writers to the disk
+	started  time.Time
+	broken   chan struct{} // closed after a sync has failed
+	wake     chan struct{} // gets a value when a blob is missing
 
 	// names is locked while the name of a file and the index change together. It is locked before mu. mu is never locked for long: checking
 	// whether a blob exists never waits for the disk.
@@ -109,6 +114,11 @@ type entry struct {
 	size  int64
 	id    uint64    // id of this copy: a new copy gets another one
 	since time.Time // when it was last put or required
+	used  Mark      // the same
+
+	uploads  int       // number of uploads that no entry has claimed
+	uploaded time.Time // when the last one came
+	unknown  bool      // Open has found it, and it may be an upload
 }
 
 // absence is a blob that is missing.
@@ -132,28 +142,28 @@ func Open(c Config) (*Store, error) {
 		return nil, fmt.Errorf("blobs: open: reserve %g, want a fraction in [0, 1)", c.Reserve)
 	}
 	s := &Store{
-		dir:     c.Dir,
-		maxBlob: cmp.Or(c.MaxBlob, Limit),
-		reserve: cmp.Or(c.Reserve, defaultReserve),
-		grace:   cmp.Or(c.Grace, defaultGrace),
-		fs:      c.FS,
-		log:     c.Log,
-		writes:  bucket{rate: cmp.Or(c.Rate, defaultRate)},
-		scrubs:  bucket{rate: cmp.Or(c.ScrubRate, defaultScrubRate)},
-		stall:   stallTime,
-		unit:    syncEvery,
-		slots:   make(chan struct{}, maxWriters),
-		started: time.Now(),
-		broken:  make(chan struct{}),
-		wake:    make(chan struct{}, 1),
-		index:   map[ledger.Digest]entry{},
-		missing: map[ledger.Digest]absence{},
-		pins:    map[ledger.Digest]int{},
-		bad:     map[string]time.Time{},
+		dir:      c.Dir,
+		maxBlob:  cmp.Or(c.MaxBlob, Limit),
+		reserve:  cmp.Or(c.Reserve, defaultReserve),
+		grace:    cmp.Or(c.Grace, defaultGrace),
+		patience: cmp.Or(c.Patience, defaultPatience),
+		logDir:   c.LogDir,
+		health:   health{calls: map[*time.Time]struct{}{}, room: math.MaxInt64},
+		log:      c.Log,
+		writes:   bucket{rate: cmp.Or(c.Rate, defaultRate)},
+		scrubs:   bucket{rate: cmp.Or(c.ScrubRate, defaultScrubRate)},
+		stall:    stallTime,
+		unit:     syncEvery,
+		slots:    make(chan struct{}, maxWriters),
+		started:  time.Now(),
+		broken:   make(chan struct{}),
+		wake:     make(chan struct{}, 1),
+		index:    map[ledger.Digest]entry{},
+		missing:  map[ledger.Digest]absence{},
+		pins:     map[ledger.Digest]int{},
+		bad:      map[string]time.Time{},
 	}
-	if s.fs == nil {
-		s.fs = system{}
-	}
+	s.fs = timedFS{cmp.Or[FS](c.FS, System{}), &s.health}
 	if s.log == nil {
 		s.log = slog.New(slog.DiscardHandler)
 	}
@@ -213,7 +223,7 @@ func (s *Store) loadFile(dir, file string) error {
 		return err
 	}
 	s.serial++
-	s.index[digest] = entry{size: size, id: s.serial, since: s.started}
+	s.index[digest] = entry{size: size, id: s.serial, since: s.started, unknown: true}
 	return nil
 }
 
@@ -253,6 +263,9 @@ func (s *Store) Require(digests ...ledger.Digest) {
 	for _, d := range digests {
 		if !s.touch(d) {
 			s.miss(d)
+		} else if e := s.index[d]; e.unknown {
+			e.unknown = false
+			s.index[d] = e
 		}
 	}
 }
@@ -302,7 +315,8 @@ func (s *Store) Awaited() (n int) {
 func (s *Store) touch(digest ledger.Digest) bool {
 	e, ok := s.index[digest]
 	if ok {
-		e.since = time.Now()
+		s.serial++
+		e.since, e.used = time.Now(), Mark(s.serial)
 		s.index[digest] = e
 	}
 	return ok
@@ -422,42 +436,6 @@ func (s *Store) Stats() Stats {
 		st.Bytes += e.size
 	}
 	return st
-}
-
-// disk returns the free bytes and the size of the file system; total is 0 if it is unknown.
-func (s *Store) disk() (free, total uint64, err error) {
-	free, total, err = s.fs.Usage(s.dir)
-	if err != nil {
-		err = fmt.Errorf("blobs: disk usage: %w", err)
-	}
-	return free, total, err
-}
-
-// Full reports whether the store refuses new blobs with ErrFull.
-func (s *Store) Full() bool {
-	free, total, err := s.disk()
-	return err == nil && s.full(free, total)
-}
-
-func (s *Store) full(free, total uint64) bool { return full(s.reserve, free, total) }
-
-// maxReserve is the largest reserve on a large disk, in bytes.
-const maxReserve = 20e9
-
-// reserved returns how many bytes new blobs must leave free on a disk.
-func reserved(fraction float64, total uint64) uint64 {
-	return uint64(min(fraction*float64(total), maxReserve))
-}
-
-// Full reports whether the disk of a folder has no space for new blobs, with the default reserve; false if that is unknown.
-func Full(dir string) (bool, error) {
-	free, total, err := files.DiskUsage(dir)
-	return err == nil && full(defaultReserve, free, total), err
-}
-
-// full reports whether a disk has no more free space than the reserve; false if its size is unknown.
-func full(reserve float64, free, total uint64) bool {
-	return total > 0 && free <= reserved(reserve, total)
 }
 
 // Broken returns a channel that is closed when the disk has failed to make a write durable. It is then unknown how much of the write the

@@ -86,8 +86,8 @@ func TestBlobsOfEverySizeComeBack(t *testing.T) {
 	if a, b := again.Stats(), s.Stats(); a.Blobs != b.Blobs || a.Bytes != b.Bytes {
 		t.Errorf("after opening again: %+v, want %+v", a, b)
 	}
-	if free, total, err := s.disk(); err != nil || free > total {
-		t.Errorf("disk has %d of %d bytes left (%v)", free, total, err)
+	if s.Probe(); s.Fault() != nil {
+		t.Errorf("after a probe: %v", s.Fault())
 	}
 }
 
@@ -159,7 +159,7 @@ func TestAFullDiskRefusesNewBlobsOnly(t *testing.T) {
 	s := openStore(t, Config{FS: m})
 	old := putBytes(t, s, someBytes(1, 100))
 	m.setFree(150, 1000)
-	if s.Full() {
+	if s.Probe(); s.Fault() != nil {
 		t.Error("85 % used counts as full")
 	}
 	data := someBytes(2, 51) // 99 would be left
@@ -167,7 +167,7 @@ func TestAFullDiskRefusesNewBlobsOnly(t *testing.T) {
 		t.Errorf("put beyond the reserve: %v, want %v", err, ErrFull)
 	}
 	m.setFree(100, 1000)
-	if !s.Full() {
+	if s.Probe(); s.Fault() != ErrFull {
 		t.Error("90 % used does not count as full")
 	}
 	if err := s.Put(t.Context(), old, 100, bytes.NewReader(nil)); err != nil {
@@ -334,7 +334,10 @@ func TestReserveIsBounded(t *testing.T) {
 		fraction    float64
 		total, want uint64
 	}{{0.1, 50e9, 5e9}, {0.1, 1e12, 20e9}, {0, 1e12, 0}, {0.5, 30e9, 15e9}} {
-		if got := reserved(c.fraction, c.total); got != c.want {
+		m := newMemFS()
+		m.setFree(c.total, c.total)
+		room, _ := (&Store{fs: m, reserve: c.fraction}).roomIn("/")
+		if got := c.total - uint64(room); got != c.want {
 			t.Errorf("%g of %d bytes: %d stay free, want %d", c.fraction, c.total, got, c.want)
 		}
 	}

@@ -23,8 +23,6 @@ var (
 	ErrTransfer = errors.New("leadership is being handed over")
 	// ErrCorrupt means that a file on the disk is damaged. The message names it.
 	ErrCorrupt = errors.New("damaged")
-	// ErrFull means that a disk does not have enough space.
-	ErrFull = errors.New("disk full")
 )
 
 // NotLeaderError names the leader, as far as the node knows it. It wraps ErrNotLeader.

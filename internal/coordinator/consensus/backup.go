@@ -34,7 +34,7 @@ func (n *Node) backup(ctx context.Context, w io.Writer) error {
 // Moment returns the current state of this node, for a backup. Every blob that the backup names can be opened, and is kept until release is
 // called. A blob that no coordinator can send is left out, and the manifest says so.
 func (n *Node) Moment(ctx context.Context) (m backups.Moment, release func(), err error) {
-	free := n.blobs.Hold()
+	var free func()
 	defer func() {
 		if err != nil {
 			free()
@@ -43,6 +43,7 @@ func (n *Node) Moment(ctx context.Context) (m backups.Moment, release func(), er
 	owner := map[ledger.Digest]string{} // the experiment that refers to a blob
 	n.fsm.view(func(s *ledger.State) {
 		m = backups.Of(s)
+		free = n.pin(m.Named)
 		for _, e := range s.Experiments() {
 			for d := range e.References() {
 				owner[d] = e.Name
@@ -55,7 +56,7 @@ func (n *Node) Moment(ctx context.Context) (m backups.Moment, release func(), er
 		switch {
 		case err == nil:
 			content.Close()
-		case ctx.Err() != nil, errors.Is(err, blobs.ErrClosed), errors.Is(err, blobs.ErrFull), files.Crowded(err): // it may be there
+		case ctx.Err() != nil, errors.Is(err, blobs.ErrClosed), blobs.IsDiskFault(err), files.Crowded(err): // it may be there
 			return m, nil, err
 		default:
 			missing = append(missing, backups.Missing{Blob: d.String(), Experiment: owner[d], Why: err.Error()})
@@ -141,7 +142,7 @@ func (n *Node) readBackup(ctx context.Context, in *tar.Reader) (*ledger.State, e
 			err = fmt.Errorf("%w: %w", ErrCorrupt, err)
 		}
 		if err != nil {
-			return nil, n.known(err)
+			return nil, err
 		}
 		if err := n.SpreadBlob(ctx, digest); err != nil {
 			return nil, err

@@ -92,7 +92,7 @@ func probe(n *Node) (stop func() []time.Duration) {
 }
 
 func put(n *Node, digest ledger.Digest, data []byte) error {
-	return n.putBlobFrom(context.Background(), digest, int64(len(data)), func() (io.ReadCloser, error) {
+	return n.replicator.PutQuorum(context.Background(), digest, int64(len(data)), func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(data)), nil
 	})
 }

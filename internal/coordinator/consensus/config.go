@@ -81,10 +81,10 @@ type hooks struct {
 	listen       listenFunc                      // nil: TCP
 	vfs          types.VFS                       // of the log; nil: the disk
 	writeMeta    writeFunc                       // of the file with term and vote; nil: atomic and synced
-	disk         func(dir string) (bool, error)  // reports whether a disk is full; nil: asks the system
+	blobFS       blobs.FS                        // of the blobs and the probes; nil: the disk
 	feature      func() uint32                   // the feature level that the node reports; nil: newest
 	readView     func(c Consistency) Consistency // changes the consistency in View
-	collectEvery time.Duration                   // time between collections of blobs; 0: default
+	diskPatience time.Duration                   // 0: default
 	grace        time.Duration                   // grace period for blobs; 0: default
 }
 
@@ -117,12 +117,6 @@ func (c Config) withDefaults() Config {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	if c.FillDisk {
-		c.hooks.disk = func(string) (bool, error) { return false, nil }
-	}
-	if c.hooks.disk == nil {
-		c.hooks.disk = blobs.Full
-	}
 	if c.hooks.feature == nil {
 		c.hooks.feature = func() uint32 { return newest }
 	}
@@ -132,7 +126,7 @@ func (c Config) withDefaults() Config {
 	if c.hooks.listen == nil {
 		c.hooks.listen = listenTCP
 	}
-	c.hooks.collectEvery = cmp.Or(c.hooks.collectEvery, collectEvery)
+	c.hooks.diskPatience = cmp.Or(c.hooks.diskPatience, max(diskPatience, 10*c.Heartbeat))
 	return c
 }
 

@@ -159,7 +159,7 @@ func TestLeaderWithoutCertificateHandsOver(t *testing.T) {
 		}
 		last := c.leader()
 		ends[last.cfg.Name].Store(soon)
-		if err := last.stepDown(within(t)); err == nil {
+		if err := last.stepDown(); err == nil {
 			t.Errorf("%s handed over to one whose certificate ends as soon", last.cfg.Name)
 		}
 	})

@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
-	"fmt"
 	"io"
 	"maps"
 	"slices"
@@ -26,49 +25,102 @@ func (n *Node) Blobs() *blobs.Store { return n.blobs }
 // or they are stored again.
 func (n *Node) PutBlob(ctx context.Context, data []byte) (ledger.Digest, error) {
 	digest := ledger.Digest(sha256.Sum256(data))
-	return digest, n.putBlobFrom(ctx, digest, int64(len(data)), func() (io.ReadCloser, error) {
+	return digest, n.replicator.PutQuorum(ctx, digest, int64(len(data)), func() (io.ReadCloser, error) {
 		return io.NopCloser(bytes.NewReader(data)), nil
 	})
 }
 
-// PutBlobs stores the blobs for a new entry, two at a time. If the error is nil, all of them are durable on a quorum and are kept for at
-// least half as long as with PutBlob. This node keeps them until release is called; it may be called more than once.
+// PutBlobs stores the blobs for a new entry, two at a time, on the leader. If the error is nil, all of them are durable on a quorum. All
+// nodes keep them until release is called or the leadership ends; it may be called more than once. If too few nodes can store them,
+// [blobs.IsDiskFault] is true for the error.
 func (n *Node) PutBlobs(ctx context.Context, data ...[]byte) (release func(), err error) {
-	digests := make([]ledger.Digest, len(data))
-	for i, d := range data {
-		digests[i] = sha256.Sum256(d)
+	sizes, contents := map[ledger.Digest]int64{}, map[ledger.Digest][]byte{}
+	for _, d := range data {
+		digest := sha256.Sum256(d)
+		sizes[digest], contents[digest] = int64(len(d)), d
 	}
-	return n.putPinned(ctx, digests, uploads, func(ctx context.Context, i int) error {
-		return n.putBlobFrom(ctx, digests[i], int64(len(data[i])), func() (io.ReadCloser, error) {
-			return io.NopCloser(bytes.NewReader(data[i])), nil
-		})
+	return n.PutStreams(ctx, sizes, uploads, func(digest ledger.Digest) (io.ReadCloser, error) {
+		return io.NopCloser(bytes.NewReader(contents[digest])), nil
 	})
 }
 
 // PutStreams is PutBlobs for blobs that are neither in memory nor cheap to read twice; sizes has their bytes. Up to parallel of them are
 // written to the disk of this node at the same time, and copied from there to a quorum. open is only called for blobs that this node does
-// not have.
+// not have, and for none unless there is room for all.
 func (n *Node) PutStreams(ctx context.Context, sizes map[ledger.Digest]int64, parallel int, open func(ledger.Digest) (io.ReadCloser, error)) (release func(), err error) {
 	// The largest first, so that they are not alone at the end.
 	digests := slices.SortedFunc(maps.Keys(sizes), func(a, b ledger.Digest) int { return cmp.Compare(sizes[b], sizes[a]) })
 	spreading := semaphore.NewWeighted(uploads)
-	return n.putPinned(ctx, digests, parallel, func(ctx context.Context, i int) error {
+	put := func(ctx context.Context, i int) error {
 		digest := digests[i]
-		if n.disk.full.Load() {
-			return fmt.Errorf("blob %s: %w", digest, ErrFull)
-		}
 		content := &unopened{open: func() (io.ReadCloser, error) { return open(digest) }}
-		err := n.blobs.Put(ctx, digest, sizes[digest], content)
+		err := n.blobs.PutPinned(ctx, digest, sizes[digest], content)
 		content.close()
 		if err != nil || len(n.peers()) == 0 {
-			return n.known(err)
+			return err
 		}
 		if err := spreading.Acquire(ctx, 1); err != nil {
 			return context.Cause(ctx)
 		}
 		defer spreading.Release(1)
-		return n.SpreadBlob(ctx, digest)
+		return n.replicator.SpreadPinned(ctx, digest)
+	}
+	release = n.pin(digests)
+	err = n.unlessDiskHangs(ctx, func(ctx context.Context) error {
+		if err := n.makeRoom(ctx, sizes); err != nil {
+			return err
+		}
+		return upload{put: put, grace: n.blobs.Grace(), parallel: parallel}.run(ctx, len(digests))
 	})
+	if err != nil {
+		release()
+		return nil, err
+	}
+	return release, nil
+}
+
+// makeRoom returns an error unless the blobs that this node lacks fit on its disk, if necessary after a collection.
+func (n *Node) makeRoom(ctx context.Context, sizes map[ledger.Digest]int64) error {
+	var lacking int64
+	for digest, size := range sizes {
+		if !n.blobs.Has(digest) {
+			lacking += size
+		}
+	}
+	if lacking == 0 {
+		return nil
+	}
+	fits, err := n.blobs.Fits(lacking)
+	if err == nil && !fits && n.Collect(ctx) == nil {
+		fits, err = n.blobs.Fits(lacking)
+	}
+	if err == nil && !fits {
+		return n.blobs.Refuse(lacking)
+	}
+	return err
+}
+
+// unlessDiskHangs returns the result of write, or [blobs.ErrHangs] without waiting for it: a call of the disk cannot be interrupted.
+func (n *Node) unlessDiskHangs(ctx context.Context, write func(context.Context) error) error {
+	if n.blobs.Hangs() {
+		return blobs.ErrHangs
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	done := make(chan error, 1)
+	go func() { done <- write(ctx) }()
+	look := time.NewTicker(tick / 4)
+	defer look.Stop()
+	for {
+		select {
+		case err := <-done:
+			return err
+		case <-look.C:
+			if n.blobs.Hangs() {
+				return blobs.ErrHangs
+			}
+		}
+	}
 }
 
 // unopened opens its content at the first read.
@@ -94,44 +146,22 @@ func (u *unopened) close() {
 	}
 }
 
-// putPinned stores blobs with put, and keeps them on this node until release is called.
-func (n *Node) putPinned(ctx context.Context, digests []ledger.Digest, parallel int, put func(ctx context.Context, i int) error) (release func(), err error) {
+// pin keeps blobs until release is called.
+func (n *Node) pin(digests []ledger.Digest) (release func()) {
 	pins := make([]func(), len(digests))
 	for i, digest := range digests {
 		pins[i] = n.blobs.Pin(digest)
 	}
-	release = func() {
+	return func() {
 		for _, unpin := range pins {
 			unpin()
 		}
 	}
-	if err := (upload{put: put, grace: n.blobs.Grace(), parallel: parallel}).run(ctx, len(digests)); err != nil {
-		release()
-		return nil, err
-	}
-	return release, nil
 }
 
-// putBlobFrom is like PutBlob, for data that are too large for the memory. open is called once for every node that gets the data, possibly
-// at the same time. If the disk is nearly full, the error is ErrFull.
-func (n *Node) putBlobFrom(ctx context.Context, digest ledger.Digest, size int64, open func() (io.ReadCloser, error)) error {
-	if n.disk.full.Load() {
-		return fmt.Errorf("blob %s: %w", digest, ErrFull)
-	}
-	return n.known(n.replicator.PutQuorum(ctx, digest, size, open))
-}
-
-// SpreadBlob copies a blob of this node to a quorum.
+// SpreadBlob copies a blob that was uploaded to this node to a quorum.
 func (n *Node) SpreadBlob(ctx context.Context, digest ledger.Digest) error {
-	return n.known(n.replicator.Spread(ctx, digest))
-}
-
-// known converts errors of the blob store to those of this package.
-func (n *Node) known(err error) error {
-	if errors.Is(err, blobs.ErrFull) {
-		return fmt.Errorf("%w: %w", ErrFull, err)
-	}
-	return err
+	return n.replicator.Spread(ctx, digest)
 }
 
 // Blob verifies a blob and returns it. If this node does not have it, it fetches it first.
@@ -182,76 +212,6 @@ func (n *Node) peers() []blobs.Peer {
 		}
 	}
 	return out
-}
-
-// collectEvery is the time between two searches for blobs that no entry refers to.
-const collectEvery = 5 * time.Minute
-
-// collect removes the blobs that neither the state nor a snapshot refers to. Snapshots count because a node may have to return to them.
-// collect also ends the search for missing blobs that the state no longer refers to: a node finds such references while it catches up with
-// the log, but no other node has these blobs any more.
-func (n *Node) collect() {
-	collect, forgo := time.NewTicker(n.cfg.hooks.collectEvery), time.NewTicker(n.pace(tick))
-	defer collect.Stop()
-	defer forgo.Stop()
-	for {
-		select {
-		case <-n.ctx.Done():
-			return
-		case <-forgo.C:
-			n.forgo()
-			continue
-		case <-collect.C:
-		}
-		removed, err := n.collectOnce()
-		if err != nil && n.ctx.Err() == nil {
-			n.log.Warn("collect blobs", "error", err)
-		}
-		if removed > 0 {
-			n.log.Info("removed blobs that no entry names", "blobs", removed)
-		}
-	}
-}
-
-func (n *Node) forgo() {
-	if len(n.blobs.Missing()) == 0 {
-		return
-	}
-	n.fsm.view(func(s *ledger.State) { // no new references can appear during this call
-		refs := s.References()
-		n.blobs.Forgo(func(d ledger.Digest) bool { _, named := refs[d]; return !named })
-	})
-}
-
-// collectOnce does nothing while the node may be missing many entries: it already has blobs for entries that it has not applied yet.
-func (n *Node) collectOnce() (removed int, err error) {
-	if leader, _ := n.Leader(); leader == "" || n.fsm.replaying() {
-		return 0, nil
-	}
-	named := map[ledger.Digest]bool{}
-	note := func(s *ledger.State) {
-		for d := range s.References() {
-			named[d] = true
-		}
-	}
-	// Read the snapshots first: a blob that gets a reference between the two steps is then found in the state.
-	ids, err := n.snapshots.ids()
-	if err != nil {
-		return 0, err
-	}
-	for _, id := range ids {
-		_, data, err := n.snapshots.read(id)
-		if err != nil {
-			return 0, err
-		}
-		state, err := ledger.Restore(data)
-		if err != nil {
-			return 0, err
-		}
-		note(state)
-	}
-	n.fsm.view(note)
-	return n.blobs.GC(n.ctx, func(d ledger.Digest) bool { return named[d] })
 }
 
 // upload stores several blobs so that the grace periods of all of them have only just begun at its end, even if it takes long.

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/backups"
+	"github.com/kelvin-ebm/kelvin/internal/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
@@ -26,16 +27,15 @@ import (
 func (c *cluster) commit(exp ledger.ID, step uint64, parts ...[]byte) {
 	c.t.Helper()
 	cut := ledger.CutCommit{Generation: 1, Step: step}
-	put := func(data []byte) ledger.Digest {
-		d, err := c.leader().PutBlob(within(c.t), data) // by the leader, though any node could
-		if err != nil {
-			c.t.Fatal(err)
-		}
-		return d
+	manifest := []byte("manifest")
+	release, err := c.leader().PutBlobs(within(c.t), append(parts, manifest)...)
+	if err != nil {
+		c.t.Fatal(err)
 	}
-	cut.Manifest = put([]byte("manifest"))
+	defer release()
+	cut.Manifest = digestOf(manifest)
 	for i, p := range parts {
-		cut.Parts = append(cut.Parts, ledger.Part{Name: string(rune('a'+i)) + ".safetensors", Digest: put(p), Bytes: uint64(len(p))})
+		cut.Parts = append(cut.Parts, ledger.Part{Name: string(rune('a'+i)) + ".safetensors", Digest: digestOf(p), Bytes: uint64(len(p))})
 	}
 	c.must(exp, cut)
 }
@@ -115,37 +115,6 @@ func TestBlobWithoutAQuorumIsNotDurable(t *testing.T) {
 		defer cancel()
 		if _, err := n.PutBlob(ctx, []byte("x")); err == nil {
 			t.Error("a blob counts as durable on one node of three")
-		}
-	})
-}
-
-func TestBlobsThatASnapshotNamesStay(t *testing.T) {
-	simulate(t, func(t *testing.T) {
-		c := newCluster(t)
-		cfg := c.configure("a")
-		cfg.hooks.grace = time.Nanosecond
-		c.cfg["a"] = cfg
-		c.start("a")
-		exp := c.begin("x")
-		part := func(i int) []byte { return bytes.Repeat([]byte{byte(i)}, 1000) }
-		for i := range 3 {
-			c.commit(exp, uint64(i), part(i))
-		}
-		n := c.nodes["a"]
-		if err := n.Snapshot(); err != nil {
-			t.Fatal(err)
-		}
-		for i := 3; i < 9; i++ { // more than are kept
-			c.commit(exp, uint64(i), part(i))
-		}
-		time.Sleep(2 * cfg.hooks.grace)
-		if _, err := n.collectOnce(); err != nil {
-			t.Fatal(err)
-		}
-		for i, want := range []bool{true, true, true, false, false, false, true, true, true} {
-			if got := n.blobs.Has(sha256.Sum256(part(i))); got != want {
-				t.Errorf("part of cut %d: there %v, want %v", i, got, want)
-			}
 		}
 	})
 }
@@ -291,7 +260,7 @@ func (r *atEnd) Read(p []byte) (int, error) {
 	return r.Reader.Read(p)
 }
 
-// While a large backup is read, the other coordinators collect what came first: no entry names it yet.
+// While a large backup is read, the other coordinators must not lose what came first, which no entry names yet.
 func TestASlowRestoreIsDurableOnAQuorum(t *testing.T) {
 	simulate(t, func(t *testing.T) {
 		c := newCluster(t)
@@ -332,7 +301,7 @@ func TestASlowRestoreIsDurableOnAQuorum(t *testing.T) {
 					return true
 				})
 				for _, n := range fresh.nodes {
-					if _, err := n.collectOnce(); err != nil {
+					if err := n.Collect(within(t)); err != nil {
 						t.Error(err)
 					}
 				}
@@ -461,7 +430,7 @@ func TestWhatIsUploadedStaysUntilItIsReleased(t *testing.T) {
 		// collected says whether a blob is gone, after another collection.
 		collected := func(digest ledger.Digest) func() bool {
 			return func() bool {
-				if _, err := n.collectOnce(); err != nil {
+				if err := n.Collect(within(t)); err != nil {
 					t.Fatal(err)
 				}
 				return !n.blobs.Has(digest)
@@ -479,8 +448,8 @@ func TestWhatIsUploadedStaysUntilItIsReleased(t *testing.T) {
 			testwait.Until(t, "what is released is gone", collected(sha256.Sum256(d)))
 		}
 
-		n.disk.full.Store(true)
-		if release, err := n.PutBlobs(within(t), []byte("c")); !errors.Is(err, ErrFull) || release != nil {
+		diskOf(n).used.Store(testDiskRoom)
+		if release, err := n.PutBlobs(within(t), []byte("c")); !errors.Is(err, blobs.ErrFull) || release != nil {
 			t.Errorf("upload to a full disk: %v, want an ErrFull and nothing to release", err)
 		}
 	})

@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -158,42 +157,6 @@ func TestFailedDiskEndsTheNode(t *testing.T) {
 		disks[hurt.cfg.Name].set(nil, nil)
 		c.start(hurt.cfg.Name)
 		c.has("x", "y")
-	})
-}
-
-func TestFullDiskMayNotLead(t *testing.T) {
-	simulate(t, func(t *testing.T) {
-		c := newCluster(t, "a", "b", "c")
-		var full sync.Map
-		for name, cfg := range c.cfg {
-			cfg.hooks.disk = func(string) (bool, error) {
-				_, is := full.Load(name)
-				return is, nil
-			}
-			c.cfg[name] = cfg
-		}
-		c.startAll()
-		old := c.leader()
-		full.Store(old.cfg.Name, true)
-		testwait.Until(t, "another leader", func() bool { return !old.Leads() })
-		testwait.Until(t, "a node that is not ready", func() bool { return errors.Is(old.Ready(), ErrFull) })
-		if _, err := old.PutBlob(within(t), []byte("x")); !errors.Is(err, ErrFull) {
-			t.Errorf("blob on a full disk: %v, want an ErrFull", err)
-		}
-		c.experiment("x")
-		for name := range c.cfg {
-			full.Store(name, true)
-		}
-		testwait.Until(t, "a full leader that people reach, to make room", func() bool {
-			for _, n := range c.nodes {
-				if n.Leads() && n.Stats().Full && n.Ready() == nil {
-					return true
-				}
-			}
-			return false
-		})
-		full.Clear()
-		testwait.Until(t, "it is ready again", func() bool { return old.Ready() == nil })
 	})
 }
 

@@ -18,6 +18,8 @@ import (
 type fsm struct {
 	// named is called with the blobs that the state now refers to. fsm is locked during the call, so named must not block.
 	named func([]ledger.Digest)
+	// claimed is called in the same way with the uploads that a new entry has named.
+	claimed func(...ledger.Digest)
 
 	restored atomic.Uint64 // number of snapshots that were loaded
 
@@ -39,7 +41,7 @@ type position struct{ index, term uint64 }
 var _ raft.BatchingFSM = (*fsm)(nil)
 
 func newFSM(named func([]ledger.Digest)) *fsm {
-	return &fsm{named: named, state: ledger.New(), changed: make(chan struct{})}
+	return &fsm{named: named, claimed: func(...ledger.Digest) {}, state: ledger.New(), changed: make(chan struct{})}
 }
 
 // Apply implements [raft.FSM].
@@ -52,6 +54,7 @@ func (f *fsm) ApplyBatch(entries []*raft.Log) []any {
 	outcomes := make([]any, len(entries))
 	naming := map[ledger.ID]bool{} // experiments that may refer to new blobs; even a refused command may leave some references
 	var data []ledger.FilePut      // accepted data files, which do not belong to an experiment
+	var uploads []ledger.Digest
 	replaced := false
 	for i, e := range entries {
 		f.index = e.Index
@@ -68,6 +71,9 @@ func (f *fsm) ApplyBatch(entries []*raft.Log) []any {
 		entry, err := ledger.Decode(e.Data)
 		if err != nil {
 			continue
+		}
+		if out.Err == nil && namesUploads(entry.Command) {
+			uploads = append(uploads, ledger.Names(entry.Command)...)
 		}
 		switch command := entry.Command.(type) {
 		case ledger.Noop: // a leadership begins, so no further part will come
@@ -98,6 +104,10 @@ func (f *fsm) ApplyBatch(entries []*raft.Log) []any {
 			}
 		}
 	}
+	if replaced {
+		uploads = slices.Collect(maps.Keys(f.state.References()))
+	}
+	f.claimed(uploads...)
 	f.wake()
 	return outcomes
 }

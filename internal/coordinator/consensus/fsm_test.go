@@ -192,12 +192,7 @@ func TestASnapshotBehindThePastAsksForNothing(t *testing.T) {
 
 func TestANodeThatWasAwayIsSoonReady(t *testing.T) {
 	simulate(t, func(t *testing.T) {
-		c := newCluster(t, "a", "b", "c")
-		for name, cfg := range c.cfg {
-			cfg.hooks.grace = time.Nanosecond
-			c.cfg[name] = cfg
-		}
-		c.startAll()
+		c := three(t)
 		exp := c.begin("x")
 		c.same()
 		late := c.follower().cfg.Name
@@ -214,7 +209,7 @@ func TestANodeThatWasAwayIsSoonReady(t *testing.T) {
 		c.same()
 		for _, n := range c.nodes { // the blobs of the first cuts are nowhere any more
 			testwait.Until(t, "the removal of the first blob", func() bool {
-				if _, err := n.collectOnce(); err != nil {
+				if err := n.Collect(within(t)); err != nil {
 					t.Fatal(err)
 				}
 				return !n.blobs.Has(digestOf(part(0)))
@@ -245,7 +240,7 @@ func TestANodeWithoutALeaderCollectsNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 		collected := func() bool {
-			if _, err := n.collectOnce(); err != nil {
+			if err := n.Collect(within(t)); err != nil {
 				t.Fatal(err)
 			}
 			return !n.blobs.Has(digestOf([]byte("to be named")))

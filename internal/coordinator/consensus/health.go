@@ -71,8 +71,10 @@ func (n *Node) Ready() error {
 	followed, leaderCommit := n.progress.last()
 	applied := n.raft.AppliedIndex()
 	behind := max(leaderCommit, n.raft.CommitIndex(), applied) - applied
-	missing := n.blobs.Awaited()
+	missing, disk := n.blobs.Awaited(), n.DiskFault()
 	switch {
+	case disk != nil && !(n.Leads() && errors.Is(disk, blobs.ErrFull)): // if no other has room, users must be able to delete something here
+		return fmt.Errorf("its %w", disk)
 	case leader == "":
 		return errors.New("no leader is known")
 	case leader != n.cfg.Name && time.Since(followed) > followWithin*n.cfg.Heartbeat:
@@ -81,10 +83,8 @@ func (n *Node) Ready() error {
 		return fmt.Errorf("%d entries behind", behind)
 	case n.fsm.replaying():
 		return errors.New("the log is still being replayed")
-	case missing > 0:
+	case missing > 0 && disk == nil:
 		return fmt.Errorf("%d blobs are still missing", missing)
-	case n.disk.full.Load() && !n.Leads(): // if the leader's disk is full, all disks are, and users must be able to delete something
-		return ErrFull
 	}
 	return nil
 }
@@ -106,7 +106,8 @@ type Stats struct {
 	Applies                     uint64        // commands that were committed through it,
 	ApplyTime                   time.Duration // and their total time
 	Installs                    uint64        // snapshots that were loaded from a leader or the disk
-	Leads, Full                 bool
+	Leads                       bool
+	Disk                        error // see [Node.DiskFault]
 	Blobs                       blobs.Stats
 }
 
@@ -115,105 +116,8 @@ func (n *Node) Stats() Stats {
 	return Stats{
 		Term: n.raft.CurrentTerm(), Commit: n.raft.CommitIndex(), Applied: n.raft.AppliedIndex(), Last: n.raft.LastIndex(),
 		Reigns: n.stats.reigns.Load(), Applies: n.stats.applies.Load(), ApplyTime: time.Duration(n.stats.applyNanos.Load()),
-		Installs: n.fsm.restored.Load(), Leads: n.Leads(), Full: n.disk.full.Load(), Blobs: n.blobs.Stats(),
+		Installs: n.fsm.restored.Load(), Leads: n.Leads(), Disk: n.DiskFault(), Blobs: n.blobs.Stats(),
 	}
-}
-
-const diskEvery = 5 * time.Second
-
-type diskState struct{ full atomic.Bool }
-
-// lookAtDisk checks whether a disk is too full for blobs: a leader needs space for them.
-func (n *Node) lookAtDisk() error {
-	full := false
-	for _, dir := range []string{n.cfg.DataDir, n.cfg.BlobDir} {
-		is, err := n.cfg.hooks.disk(dir)
-		if err != nil {
-			return err
-		}
-		full = full || is
-	}
-	if n.disk.full.Swap(full) != full {
-		n.log.Warn("disk", "full", full)
-	}
-	return nil
-}
-
-// watchFitness prevents a node from leading if its disk is full or its certificate expires soon. The node still votes. If its data folder
-// was deleted, it ends.
-func (n *Node) watchFitness() {
-	stuck := "" // why the node should transfer its leadership but cannot, which is logged once
-	ticker := time.NewTicker(n.pace(diskEvery))
-	defer ticker.Stop()
-	for {
-		select {
-		case <-n.ctx.Done():
-			return
-		case <-n.blobs.Broken():
-			n.fail(exitFailed, n.blobs.Err())
-			return
-		case <-ticker.C:
-		}
-		if lost, err := n.journal.lost(); lost {
-			n.endWithoutFolder()
-			return
-		} else if err != nil && n.ctx.Err() == nil {
-			n.log.Warn("data folder", "error", err)
-		}
-		if err := n.lookAtDisk(); err != nil {
-			n.log.Warn("disk", "error", err)
-			continue
-		}
-		why := ""
-		if expires := n.expires(); ending(expires) {
-			why = fmt.Sprintf("the certificate of the leader ends at %s: `coordinator certs renew %s` makes a new one", expires.Format(time.RFC3339), n.cfg.Name)
-		} else if n.disk.full.Load() {
-			why = "the disk of the leader is full"
-		}
-		if why == "" || !n.Leads() {
-			stuck = ""
-			continue
-		}
-		if err := n.stepDown(n.ctx); err == nil {
-			n.log.Warn("hands over the leadership", "because", why)
-		} else if why != stuck {
-			n.log.Warn("no other coordinator can lead", "needed", why, "error", err)
-			stuck = why
-		}
-	}
-}
-
-// endWithoutFolder stops a node whose data folder was deleted. It stops raft first, which would otherwise panic as soon as it cannot store
-// the term of the next leader.
-func (n *Node) endWithoutFolder() {
-	wayOut := "put it back, or restore a backup"
-	if servers, err := n.servers(); err == nil && len(servers) > 1 {
-		wayOut = "put it back, or start with an empty one, which the others fill"
-	}
-	err := fmt.Errorf("the data folder %s was deleted or moved while the coordinator ran, and what it confirms would be lost: %s", n.cfg.DataDir, wayOut)
-	n.stop(exitFailed, err)
-}
-
-// stepDown transfers the leadership to a voter that answers, has a valid certificate, and has free disk space. If the certificate of this
-// node is about to expire, a voter with a full disk is good enough, since other nodes can still reach it.
-func (n *Node) stepDown(ctx context.Context) error {
-	servers, err := n.servers()
-	if err != nil {
-		return err
-	}
-	statuses := n.statuses(ctx, servers)
-	for _, full := range []bool{false, true} {
-		if full && !ending(n.expires()) {
-			break
-		}
-		for i, st := range statuses {
-			s := servers[i]
-			if st != nil && st.Full == full && !ending(st.Expires) && s.Suffrage == raft.Voter && string(s.ID) != n.cfg.Name {
-				return n.await(ctx, n.raft.LeadershipTransferToServer(s.ID, s.Address))
-			}
-		}
-	}
-	return errors.New("no other voter answers that has room and a certificate that lasts")
 }
 
 // newest is the newest level of commands that this program supports.
@@ -232,8 +136,10 @@ type status struct {
 	Seen     bool   `json:"seen"`              // it is empty, and has seen that all expected nodes are empty too
 	Nonvoter bool   `json:"nonvoter"`          // it is a non-voter and wants to remain one
 	Applied  uint64 `json:"applied"`
-	Missing  int    `json:"missing"` // number of missing blobs that it may still receive
-	Full     bool   `json:"full"`    // its disk is full
+	Missing  int    `json:"missing"`        // number of missing blobs that it may still receive
+	Full     bool   `json:"full"`           // it cannot store
+	Disk     string `json:"disk,omitempty"` // why not; "" from programs that do not send it
+	Room     int64  `json:"room,omitempty"` // see [blobs.Store.Room]; 0 from programs that do not send it
 	// Expires is when its certificate expires; zero without one, and from programs that do not send it.
 	Expires time.Time `json:"expires,omitzero"`
 	Life    *life     `json:"life,omitempty"`
@@ -256,8 +162,12 @@ const (
 func (n *Node) status() status {
 	s := status{
 		Name: n.cfg.Name, Peer: n.address, API: n.cfg.API, NATS: n.cfg.NATS, Feature: n.cfg.hooks.feature(), Version: n.cfg.Version, Nonvoter: n.cfg.Nonvoter,
-		Empty: n.raft.LastIndex() == 0, Seen: n.seen.Load(), Applied: n.raft.AppliedIndex(), Missing: n.blobs.Awaited(), Full: n.disk.full.Load(),
+		Empty: n.raft.LastIndex() == 0, Seen: n.seen.Load(), Applied: n.raft.AppliedIndex(), Missing: n.blobs.Awaited(),
 		Expires: n.expires(),
+	}
+	s.Room, _ = n.blobs.Room()
+	if fault := n.DiskFault(); fault != nil {
+		s.Full, s.Disk = true, fault.Error()
 	}
 	if n.rollback != nil {
 		shown := n.rollback.shown()
@@ -285,6 +195,8 @@ func (n *Node) statusOf(ctx context.Context, address string) (s status, err erro
 	return s, err
 }
 
+var errUnknownPath = errors.New("its program does not know the request")
+
 // ask sends one request to a peer port; answer may be nil.
 func (n *Node) ask(ctx context.Context, method, address, path string, body, answer any) error {
 	if n.peer == nil {
@@ -306,6 +218,9 @@ func (n *Node) ask(ctx context.Context, method, address, path string, body, answ
 	data, err = io.ReadAll(io.LimitReader(resp.Body, maxBody))
 	if err != nil {
 		return err
+	}
+	if resp.StatusCode == http.StatusNotFound {
+		return fmt.Errorf("%s: %s: %w", address, path, errUnknownPath)
 	}
 	if resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s answers: %s", address, bytes.TrimSpace(data))

@@ -206,7 +206,7 @@ func (c *cluster) configure(name string) Config {
 	cfg := Config{
 		Name: name, DataDir: c.t.TempDir(), Peer: Peer{Listen: address}, Heartbeat: quick, PromoteAfter: 2 * quick,
 		SegmentSize: 1 << 16, Log: testLog(),
-		hooks: hooks{dial: c.net.dial(name), vfs: hastyFS{walfs.New()}, writeMeta: hastyWrite, disk: func(string) (bool, error) { return false, nil }},
+		hooks: hooks{dial: c.net.dial(name), vfs: hastyFS{walfs.New()}, writeMeta: hastyWrite, blobFS: new(testDisk)},
 	}
 	if c.pipes != nil {
 		cfg.hooks.listen = c.pipes.listen

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
@@ -30,8 +31,9 @@ import (
 type journal struct {
 	wal   *wal.WAL
 	meta  *metaStore
-	fatal func(error)   // called at the first failed write
-	added atomic.Uint64 // entries added since it was opened
+	fatal func(error)               // called at the first failed write
+	added atomic.Uint64             // entries added since it was opened
+	began atomic.Pointer[time.Time] // of the running write; nil without one
 
 	mu     sync.Mutex // locked by the writer
 	mark   *logEnd
@@ -251,13 +253,23 @@ func (j *journal) write(do func() error) error {
 	if j.broken != nil {
 		return j.broken
 	}
+	j.began.Store(new(time.Now()))
 	err := do()
+	j.began.Store(nil)
 	if err == nil || errors.Is(err, wal.ErrClosed) {
 		return err
 	}
 	j.broken = fmt.Errorf("raft log: %w", err)
 	j.fatal(j.broken)
 	return j.broken
+}
+
+// writingFor returns how long the running write has lasted; 0 without one.
+func (j *journal) writingFor() time.Duration {
+	if began := j.began.Load(); began != nil {
+		return time.Since(*began)
+	}
+	return 0
 }
 
 // lost reports whether the folder of the journal was deleted, moved or replaced. Writes to the open files would still succeed, but the next

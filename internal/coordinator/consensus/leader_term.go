@@ -18,6 +18,8 @@ type leaderTerm struct {
 	ctx  context.Context
 	end  context.CancelCauseFunc
 	term uint64
+
+	collects time.Time // from when on blobs may be removed, see readersReturn
 }
 
 // errTermOver is the cause with which the context of a leadership ends.
@@ -109,7 +111,11 @@ func (n *Node) begin() {
 			ctx, end := context.WithCancelCause(n.ctx)
 			n.log.Info("leads", "term", term)
 			n.stats.reigns.Add(1)
-			n.setTerm(&leaderTerm{ctx: ctx, end: end, term: term})
+			r := &leaderTerm{ctx: ctx, end: end, term: term}
+			if named, _ := n.named(); len(named)+n.blobs.Stats().Blobs > 0 {
+				r.collects = time.Now().Add(readersReturn)
+			}
+			n.setTerm(r)
 			return // if the leadership was lost in the meantime, LeaderCh reports it
 		}
 		n.log.Info("this node leads, but cannot begin yet", "term", term, "error", err)

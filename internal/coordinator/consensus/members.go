@@ -11,6 +11,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"github.com/kelvin-ebm/kelvin/internal/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 )
 
@@ -21,7 +22,7 @@ type Member struct {
 	Reached      bool   // it has answered; the fields below are only set then
 	Applied      uint64 // index
 	Missing      int    // number of blobs that it is still looking for
-	Full         bool   // its disk is full
+	Disk         string // why it cannot store, see [Node.DiskFault]; "" if it can
 	Version      string // version of its program; "" from programs that do not send it
 }
 
@@ -45,7 +46,10 @@ func (n *Node) Members(ctx context.Context) ([]Member, error) {
 				}
 			}
 			if st := statuses[i]; st != nil {
-				m.Reached, m.Applied, m.Missing, m.Full, m.Version = true, st.Applied, st.Missing, st.Full, st.Version
+				m.Reached, m.Applied, m.Missing, m.Version = true, st.Applied, st.Missing, st.Version
+				if st.Full {
+					m.Disk = cmp.Or(st.Disk, blobs.ErrFull.Error())
+				}
 			}
 		}
 	})

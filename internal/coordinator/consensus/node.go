@@ -52,7 +52,7 @@ type Node struct {
 	failed    atomic.Pointer[FatalError] // the first reason why the node cannot continue
 	progress  progress
 	seen      atomic.Bool // see status.Seen
-	disk      diskState
+	collector collector
 	rollback  *rollbackDetector // nil without a peer port
 	asked     chan struct{}     // closed when this node has asked all others what they remember about it, see askAll
 	went      putAside          // about an older copy of the disk that was moved away; empty without one
@@ -84,6 +84,7 @@ func Open(ctx context.Context, cfg Config) (_ *Node, err error) {
 		cfg: cfg, log: cfg.Log.With("node", cfg.Name), opened: time.Now(),
 		renew: make(chan struct{}, 1), restoring: make(chan struct{}, 1), fatal: make(chan error, 1),
 		started: make(chan struct{}), termChanged: make(chan struct{}), asked: make(chan struct{}),
+		collector: collector{turn: make(chan struct{}, 1)},
 	}
 	n.ctx, n.cancel = context.WithCancelCause(context.Background())
 	defer func() {
@@ -142,12 +143,17 @@ func (n *Node) openDisk() error {
 	if n.cfg.FillDisk {
 		reserve = math.SmallestNonzeroFloat64
 	}
-	n.blobs, err = blobs.Open(blobs.Config{Dir: n.cfg.BlobDir, Rate: n.cfg.BlobRate, Reserve: reserve, Grace: n.cfg.hooks.grace, Log: n.log})
+	n.blobs, err = blobs.Open(blobs.Config{
+		Dir: n.cfg.BlobDir, LogDir: n.cfg.DataDir, Rate: n.cfg.BlobRate, Reserve: reserve, Patience: n.cfg.hooks.diskPatience,
+		Grace: n.cfg.hooks.grace, FS: n.cfg.hooks.blobFS, Log: n.log,
+	})
 	if err != nil {
 		return err
 	}
 	n.fsm = newFSM(func(d []ledger.Digest) { n.blobs.Require(d...) })
-	return n.lookAtDisk()
+	n.fsm.claimed = n.blobs.Claim
+	n.blobs.Probe()
+	return n.recognizeBlobs()
 }
 
 // NameIn returns the name of the node that a data directory belongs to; "" if the directory is new or damaged. [Open] reports the damage.
@@ -261,7 +267,7 @@ func (n *Node) openPeers() error {
 			// writer then waits forever, and so does the shutdown of raft. This happened once in 200 histories of the linearizability test.
 			MaxRPCsInFlight: 1,
 		})
-		n.transport = filteredTransport{network, make(chan raft.RPC)}
+		n.transport = filteredTransport{network, make(chan raft.RPC), new(atomic.Bool)}
 	}
 	n.replicator = blobs.NewReplicator(blobs.ReplicatorConfig{Store: n.blobs, Peers: n.peers, Log: n.log})
 	return nil
@@ -313,10 +319,12 @@ func (n *Node) start() error {
 	n.wg.Go(n.lead)
 	n.wg.Go(n.care)
 	n.wg.Go(n.collect)
+	n.wg.Go(n.probeDisks)
 	n.wg.Go(n.watchFitness)
 	if n.peer != nil {
 		n.peer.mux.HandleFunc("GET "+statusPath, n.serveStatus)
 		n.peer.mux.HandleFunc("POST "+joinPath, n.serveJoin)
+		n.peer.mux.HandleFunc("POST "+unneededPath, n.serveUnneeded)
 		n.peer.mux.Handle("/blobs/", n.blobs.Handler())
 		n.peer.serve()
 		n.wg.Go(n.watch)

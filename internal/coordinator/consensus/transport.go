@@ -1,7 +1,11 @@
 package consensus
 
 import (
+	"sync/atomic"
+
 	"github.com/hashicorp/raft"
+
+	"github.com/kelvin-ebm/kelvin/internal/coordinator/blobs"
 )
 
 // filteredTransport lets the node see the requests of other nodes before raft does. Heartbeats bypass it. votes.go and replication.go say
@@ -9,6 +13,15 @@ import (
 type filteredTransport struct {
 	*raft.NetworkTransport
 	requests chan raft.RPC
+	mute     *atomic.Bool // see [Node.muteWhileLogHangs]
+}
+
+// AppendEntries implements [raft.Transport]. Heartbeats are sent with it too.
+func (t filteredTransport) AppendEntries(id raft.ServerID, to raft.ServerAddress, request *raft.AppendEntriesRequest, response *raft.AppendEntriesResponse) error {
+	if t.mute.Load() {
+		return blobs.ErrHangs
+	}
+	return t.NetworkTransport.AppendEntries(id, to, request, response)
 }
 
 // Consumer implements [raft.Transport].

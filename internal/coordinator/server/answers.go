@@ -104,7 +104,7 @@ func fault(err error) *api.Error {
 		return of(api.NoLeader, 0, "try again")
 	case is(consensus.ErrUncertain):
 		return of(api.Timeout, 0, "check whether it was done before you try again")
-	case is(consensus.ErrFull, blobs.ErrFull):
+	case is(blobs.ErrFull):
 		return of(api.OverQuota, http.StatusInsufficientStorage, "make room on the coordinators' disks")
 	case is(blobs.ErrNotFound):
 		return of(api.NotFound, 0, "")
@@ -112,7 +112,7 @@ func fault(err error) *api.Error {
 		return of(api.Invalid, 0, "")
 	case is(blobs.ErrTooLarge):
 		return of(api.Invalid, http.StatusRequestEntityTooLarge, "")
-	case is(blobs.ErrCorrupt, blobs.ErrNoQuorum, blobs.ErrClosed, consensus.ErrClosed):
+	case is(blobs.ErrUnwritable, blobs.ErrCorrupt, blobs.ErrNoQuorum, blobs.ErrClosed, consensus.ErrClosed):
 		return of(api.Unavailable, 0, "try again")
 	case is(ledger.ErrInvalid):
 		return of(api.Invalid, 0, "")

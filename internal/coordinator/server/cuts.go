@@ -140,7 +140,9 @@ func (c *call) deleteCut() (any, error) {
 			e.Name, step, cmp.Or(joinSteps(steps), "none"))
 	}
 	c.deed.Details = map[string]any{"step": step}
-	_, err = c.apply(e.ID, cmd)
+	if _, err = c.apply(e.ID, cmd); err == nil {
+		c.freeRoom()
+	}
 	return nil, c.outdated(err, e.ID, version)
 }
 

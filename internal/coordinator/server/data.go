@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -130,7 +131,7 @@ func (s *Server) collectData(ctx context.Context) {
 // dropData deletes data that were not needed for long enough.
 func (s *Server) dropData(ctx context.Context, now time.Time) error {
 	life := dataLife
-	if s.node.Blobs().Full() {
+	if errors.Is(s.node.Stats().Disk, blobs.ErrFull) {
 		life = shortLife
 	}
 	var old []ledger.File

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
@@ -62,22 +63,24 @@ type driver struct {
 	saying  sync.Mutex       // held while an event about the loss or the return of all replicas is written
 	isAlone bool             // no replica is left
 
-	mu      sync.Mutex
-	fleet   *coordinator.Fleet // nil until it is open
-	desired ledger.Desired
-	want    uint32
-	needs   uint32        // replicas, after the evaluation has released the others; else 0
-	limit   time.Duration // time limit of the experiment; 0 for none
-	worked  stopwatch
-	yields  string // the experiment for which this one gives up its replicas; "" for none
-	phase   ledger.Phase
-	waiting bool
-	full    string // why there is no room for checkpoints; "" if there is, or if it is not known
-	base    Facts  // counted under earlier leaders
-	facts   Facts
-	view    view
-	busy    busyMeter
-	history *coordinator.History // nil until it is open
+	unpaused atomic.Uint64 // see activeSince
+
+	mu       sync.Mutex
+	fleet    *coordinator.Fleet // nil until it is open
+	desired  ledger.Desired
+	want     uint32
+	needs    uint32        // replicas, after the evaluation has released the others; else 0
+	limit    time.Duration // time limit of the experiment; 0 for none
+	worked   stopwatch
+	yields   string // the experiment for which this one gives up its replicas; "" for none
+	phase    ledger.Phase
+	waiting  bool
+	unstored string // the message while a checkpoint waits for disks; otherwise ""
+	base     Facts  // counted under earlier leaders
+	facts    Facts
+	view     view
+	busy     busyMeter
+	history  *coordinator.History // nil until it is open
 }
 
 // errAsked ends a Fleet's leadership when a user pauses or cancels its experiment.
@@ -93,7 +96,10 @@ func drive(lead context.Context, s site, exp ledger.Experiment, before failures)
 	d.asked, d.stopWaiting = context.WithCancelCause(lead)
 	d.listen()
 	d.store = coordinator.NewLedgerStore(lead, s.node, exp.ID, d.committed)
-	d.store.TellFull(func(full error) { d.lacksRoom(lead, full) })
+	d.store.WaitForDisks(d.asked, func(fault error) { d.waitsForDisks(lead, fault) })
+	if before.all > 0 {
+		d.pauses(lead, true) // see rest
+	}
 	go func() {
 		defer close(d.done)
 		defer d.stopWaiting(nil)
@@ -124,7 +130,7 @@ func (d *driver) watch() {
 		}
 		next, _ := d.ending()
 		held := next == ledger.Paused && holdMessage(&exp) != "" // Another attempt at its step would cost further replicas.
-		stuck := d.waiting && next != 0 || held
+		stuck := (d.waiting || d.unstored != "") && next != 0 || held
 		d.mu.Unlock()
 		if stuck {
 			d.stopWaiting(errAsked)
@@ -145,11 +151,11 @@ func (d *driver) experiment(ctx context.Context) (exp ledger.Experiment, ok bool
 }
 
 // say sets the phase. During a change of the leader the ledger refuses commands; then say tries again, since this coordinator may stay the
-// leader. An experiment without room for checkpoints does not get the phase running, since the work of its replicas would be lost.
+// leader. An experiment whose checkpoint waits for disks does not get the phase running.
 func (d *driver) say(lead context.Context, phase ledger.Phase, message string) {
 	d.mu.Lock()
-	if phase == ledger.Running && d.full != "" {
-		phase, message = ledger.Waiting, d.full
+	if phase == ledger.Running && d.unstored != "" {
+		phase, message = ledger.Waiting, d.unstored
 	}
 	d.mu.Unlock()
 	for {
@@ -184,9 +190,6 @@ func (d *driver) remark(kind, text string) {
 func (d *driver) run(lead context.Context) {
 	var fleet *coordinator.Fleet
 	err := d.rest()
-	if err == nil {
-		err = d.awaitRoom(lead)
-	}
 	if err == nil {
 		fleet, err = d.open(lead)
 	}
@@ -224,6 +227,7 @@ func (d *driver) rest() error {
 	if d.before.all == 0 {
 		return nil
 	}
+	defer d.pauses(d.asked, false)
 	d.mu.Lock()
 	d.waiting = true
 	d.mu.Unlock()
@@ -352,7 +356,7 @@ func (d *driver) secret(lead context.Context) (secret string, err error) {
 // works.
 func (d *driver) cut(ctx context.Context) {
 	d.mu.Lock()
-	waiting := d.waiting
+	waiting := d.waiting || d.unstored != ""
 	d.mu.Unlock()
 	if waiting {
 		return
@@ -416,7 +420,7 @@ func (d *driver) Yield(to string, replicas []string) {
 	}
 	d.mu.Lock()
 	d.yields = to
-	stuck := d.waiting
+	stuck := d.waiting || d.unstored != ""
 	d.mu.Unlock()
 	if stuck {
 		d.stopWaiting(errAsked)

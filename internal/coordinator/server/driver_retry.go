@@ -1,7 +1,6 @@
 package server
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,8 +22,8 @@ type failures struct {
 
 // clusterErrors are faults that stop all experiments, so that none could use the replicas of another.
 var clusterErrors = []error{
-	blobs.ErrFull, blobs.ErrNoQuorum,
-	consensus.ErrFull, consensus.ErrUncertain, consensus.ErrNotLeader, consensus.ErrTransfer,
+	blobs.ErrFull, blobs.ErrUnwritable, blobs.ErrNoQuorum,
+	consensus.ErrUncertain, consensus.ErrNotLeader, consensus.ErrTransfer,
 }
 
 // isClusterError reports whether an error is one of the coordinators or the message server, and not of an experiment.
@@ -35,13 +34,10 @@ func isClusterError(err error) bool {
 
 // retryOrHold counts a failed attempt, and reports whether another follows. Otherwise the experiment is held.
 func (d *driver) retryOrHold(lead context.Context, err error) (retries bool) {
-	d.mu.Lock()
-	full := d.full
-	d.mu.Unlock()
 	exp, known := d.experiment(lead)
 	switch {
 	case findProgress(&exp) > findProgress(&d.exp):
-	case !known || full != "" || d.outage.Why() != nil || isClusterError(err):
+	case !known || d.outage.Why() != nil || isClusterError(err):
 		d.after = failures{all: d.before.all + 1}
 	case d.before.own < manyRestarts:
 		d.after = failures{all: d.before.all + 1, own: d.before.own + 1}
@@ -50,7 +46,7 @@ func (d *driver) retryOrHold(lead context.Context, err error) (retries bool) {
 		return false
 	}
 	d.log.Warn("will try again", "error", err)
-	d.say(lead, ledger.Waiting, cmp.Or(full, "will try again: "+err.Error()))
+	d.say(lead, ledger.Waiting, "will try again: "+err.Error())
 	return true
 }
 

@@ -27,7 +27,7 @@ func TestWhichErrorsHoldAnExperiment(t *testing.T) {
 		return &driver{site: s.site, exp: s.exp(), asked: s.lead, before: before}
 	}
 	check("the first error", after(failures{}), unknown, true, failures{1, 1})
-	for _, err := range []error{blobs.ErrNoQuorum, consensus.ErrFull, consensus.ErrLeadershipLost, &messages.UnreachableError{Err: unknown}} {
+	for _, err := range []error{blobs.ErrNoQuorum, blobs.ErrFull, blobs.ErrHangs, consensus.ErrLeadershipLost, &messages.UnreachableError{Err: unknown}} {
 		check("a fault of the cluster", after(last), err, true, failures{all: 6})
 	}
 	saved := after(last)

@@ -165,29 +165,6 @@ func TestPauseWithoutReplicas(t *testing.T) {
 	}
 }
 
-// An experiment without room for checkpoints waits and says why, until there is room, even if its driver sets another phase.
-func TestAnExperimentWithoutRoomIsNotRunning(t *testing.T) {
-	s := newDriven(t, strings.Replace(driven, "steps: 4000", "steps: 4000000", 1))
-	one := s.start(s.lead, s.exp()).(*driver)
-	s.replica(t.Context(), "0")
-	s.until(t, "a cut", func(e ledger.Experiment) bool { return e.Phase == ledger.Running && len(e.Cuts) > 0 })
-	one.lacksRoom(s.lead, consensus.ErrFull)
-	for _, again := range []bool{false, true} {
-		if again {
-			one.say(s.lead, ledger.Running, "step 5: the loss grows")
-		}
-		if exp := s.exp(); exp.Phase != ledger.Waiting || !strings.HasPrefix(exp.Message, noRoom) || !strings.Contains(exp.Message, "full") {
-			t.Errorf("%v (%s), want waiting, for room", exp.Phase, exp.Message)
-		}
-	}
-	one.lacksRoom(s.lead, nil)
-	if exp := s.exp(); exp.Phase != ledger.Running || exp.Message != "" {
-		t.Errorf("%v (%s) with room, want running", exp.Phase, exp.Message)
-	}
-	s.apply(t, ledger.ExpSet{Desired: ledger.Cancel})
-	<-one.Done()
-}
-
 // If a training continues on another platform than that of its checkpoint, there is exactly one event.
 func TestOtherBitsAreAnEvent(t *testing.T) {
 	t.Parallel()

@@ -1,10 +1,8 @@
 package server
 
 import (
-	"cmp"
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
@@ -191,79 +189,5 @@ func (d *driver) refuses(_, why string) {
 	d.remark("trouble", why)
 	if d.isAlone {
 		d.waits(d.asked, true, d.absent())
-	}
-}
-
-// noRoom is the start of the message of an experiment without room for its checkpoints.
-const noRoom = "for room for its checkpoints: "
-
-// lacksRoom records that disks are too full for checkpoints, or that there is room again.
-func (d *driver) lacksRoom(lead context.Context, full error) {
-	why := ""
-	if full != nil {
-		why = noRoom + cmp.Or(d.fullDisks(lead), "full disks of coordinators")
-	}
-	d.saying.Lock()
-	defer d.saying.Unlock()
-	d.mu.Lock()
-	changed, waiting := d.full != why, d.waiting
-	d.full = why
-	d.mu.Unlock()
-	if !changed {
-		return
-	}
-	if full != nil {
-		d.log.Warn("no room for checkpoints", "error", full)
-	}
-	if !waiting { // otherwise it waits for replicas, and keeps that message
-		d.say(lead, ledger.Running, "")
-	}
-}
-
-// fullDisks returns the names of voters with full disks if they are the reason why a checkpoint cannot be stored; otherwise "".
-func (d *driver) fullDisks(ctx context.Context) string {
-	members, err := d.node.Members(ctx)
-	if err != nil {
-		return ""
-	}
-	var full []string
-	voters, room := 0, 0
-	for _, m := range members {
-		switch {
-		case !m.Voter:
-			continue
-		case m.Full:
-			full = append(full, m.Name)
-		case m.Reached:
-			room++
-		}
-		voters++
-	}
-	if len(full) == 0 || 2*room > voters {
-		return ""
-	}
-	return "full disk of " + strings.Join(full, ", ")
-}
-
-// awaitRoom waits while disks are full, if the last attempt ended for that reason, also under the leader before. Steps would be lost if
-// their checkpoint cannot be stored.
-func (d *driver) awaitRoom(lead context.Context) error {
-	exp, _ := d.experiment(lead)
-	if !strings.HasPrefix(exp.Message, noRoom) {
-		return nil
-	}
-	d.mu.Lock()
-	d.waiting = true
-	d.mu.Unlock()
-	for {
-		full := d.fullDisks(d.asked)
-		if full == "" || d.asked.Err() != nil {
-			return context.Cause(d.asked)
-		}
-		d.say(lead, ledger.Waiting, noRoom+full)
-		select {
-		case <-time.After(retry):
-		case <-d.asked.Done():
-		}
 	}
 }

@@ -308,7 +308,9 @@ func (c *call) deleteExperiment() (any, error) {
 		return nil, err
 	}
 	c.deed.Details = map[string]any{"uid": e.ID.String()}
-	_, err = c.apply(e.ID, ledger.ExpDelete{Version: version})
+	if _, err = c.apply(e.ID, ledger.ExpDelete{Version: version}); err == nil {
+		c.freeRoom()
+	}
 	if err = c.outdated(err, e.ID, version); errors.Is(err, ledger.ErrConflict) {
 		err = &api.Error{Code: api.Conflict, Message: err.Error(), Next: "coordinator cancel " + e.Name + " --wait"}
 	}

@@ -23,15 +23,15 @@ func (c *call) listMembers() (any, error) {
 	var out []api.Member
 	for _, m := range members {
 		one := api.Member{Meta: api.Kind(api.KindMember), Name: m.Name, Peer: m.Peer, API: m.API, NATS: m.NATS, Role: api.Nonvoter, Leader: m.Leads,
-			Feature: m.Feature, Version: m.Version, Healthy: m.Reached && m.Missing == 0 && !m.Full}
+			Feature: m.Feature, Version: m.Version, Healthy: m.Reached && m.Missing == 0 && m.Disk == ""}
 		if m.Voter {
 			one.Role = api.Voter
 		}
 		switch {
 		case !m.Reached:
 			one.Message = "does not answer"
-		case m.Full: // then it may also lack blobs
-			one.Message = "its disk is full"
+		case m.Disk != "": // then it may also lack blobs
+			one.Message = "its " + m.Disk
 		case m.Missing > 0:
 			one.Message = fmt.Sprintf("has yet to fetch %d blobs", m.Missing)
 		}

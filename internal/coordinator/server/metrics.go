@@ -67,6 +67,7 @@ var (
 	reigns       = describe("leaderships_total", "Times that this coordinator became the leader.")
 	termChanges  = describe("raft_term_changes_total", "Changes of the term since the cluster began.")
 
+	diskFault    = describe("disk_fault", "1 while this coordinator cannot store: its disk lacks room or inodes, is read-only, fails or hangs.")
 	blobBytes    = describe("blob_bytes", "Bytes of blobs that are here.")
 	blobCount    = describe("blobs", "Blobs that are here.")
 	blobMissing  = describe("blobs_missing", "Blobs that the log names and that are missing here.")
@@ -139,6 +140,11 @@ func (c *collector) Collect(out chan<- prometheus.Metric) {
 		gauge(certificate, float64(c.expires().Unix()))
 	}
 
+	unfit := 0.0
+	if stats.Disk != nil {
+		unfit = 1
+	}
+	gauge(diskFault, unfit)
 	b := stats.Blobs
 	gauge(blobBytes, float64(b.Bytes))
 	gauge(blobCount, float64(b.Blobs))

@@ -114,6 +114,10 @@ func (s *Server) table() []route {
 			about: "A blob by its SHA-256. Ranges are understood, HEAD too."},
 		{method: "PUT", path: "/v1/blobs/{digest}", scope: operate, where: onLeader, stream: true, inMedia: octets, do: (*call).putBlob,
 			about: "Uploads a blob. When the answer comes, most coordinators have it on disk. It is kept for ten minutes even if nothing names it."},
+		{method: "PUT", path: "/v1/readers/{reader}", scope: read, where: onLeader, in: body[keptBlobs](), do: (*call).putReader,
+			about: "Keeps blobs for 30 seconds, under a name that the client chooses. Otherwise those of a replaced checkpoint are removed within seconds. Repeat it every 3 seconds, since a new leader does not know of it."},
+		{method: "DELETE", path: "/v1/readers/{reader}", scope: read, where: onLeader, do: (*call).deleteReader,
+			about: "Ends the keeping of a reader's blobs."},
 
 		{method: "GET", path: "/v1/data", scope: read, where: byWish, out: body[api.List[api.DataFile]](), do: (*call).listData,
 			about: "Files of data that experiments can name by their hash, without the list of their parts."},

@@ -117,6 +117,9 @@ func TestRoutes(t *testing.T) {
 		{"an upload by a reader", "PUT", "/v1/blobs/" + fresh, reader, "fresh", nil, 403, "forbidden"},
 		{"an upload", "PUT", "/v1/blobs/" + fresh, admin, "fresh", nil, 204, ""},
 		{"an upload again", "PUT", "/v1/blobs/" + fresh, admin, "fresh", nil, 204, ""},
+		{"a reader", "PUT", "/v1/readers/export", reader, keptBlobs{[]string{blob}}, nil, 204, ""},
+		{"a reader of no blob", "PUT", "/v1/readers/export", reader, keptBlobs{[]string{"xyz"}}, nil, 422, "invalid"},
+		{"the end of a reader", "DELETE", "/v1/readers/export", reader, nil, nil, 204, ""},
 
 		{"data in a part", "PUT", "/v1/data/" + fresh, operator, api.PutDataFile{Bytes: 5, PartBytes: 10, Parts: []string{fresh}}, nil, 200, `"whole":true`},
 		{"data whose part is not there", "PUT", "/v1/data/" + other, admin, api.PutDataFile{Bytes: 5, PartBytes: 10, Parts: []string{strings.Repeat("ab", 32)}}, nil, 409, "upload it first"},

@@ -44,7 +44,7 @@ func lossOf(event ledger.Event) (replicaLoss, bool) {
 }
 
 // recentLosses returns the losses, oldest first, since the last progress, change by a user or outage of the message server. It leaves out
-// replicas that began before the index since, at which this leadership began: a change of the leader can cost leases too. reason is that
+// replicas that began before the index since, see [leadership.blamesSince]: a change of the leader can cost leases too. reason is that
 // of a hold in this time; "" if there is none.
 func recentLosses(e *ledger.Experiment, since uint64) (losses []replicaLoss, reason string) {
 	progress := findProgress(e)
@@ -86,7 +86,7 @@ func (l *leadership) separateCrashing(exps []ledger.Experiment, replicas []idleR
 	var crashing []*contender
 	for i := range exps {
 		e := &exps[i]
-		if losses, _ := recentLosses(e, l.since); admitted(e) && countRounds(losses) >= maxLostFleets {
+		if losses, _ := recentLosses(e, l.blamesSince(e)); admitted(e) && countRounds(losses) >= maxLostFleets {
 			crashing = append(crashing, &contender{Experiment: *e, uid: e.ID.String()})
 		}
 	}
@@ -148,7 +148,7 @@ func (l *leadership) hold(ctx context.Context, e *ledger.Experiment) error {
 	if e.Desired != ledger.Run || e.Phase.Final() {
 		return nil
 	}
-	losses, reason := recentLosses(e, l.since)
+	losses, reason := recentLosses(e, l.blamesSince(e))
 	if reason == "" {
 		reason = l.pool.judgeFaults(e)
 		if reason == "" && tooManyLosses(losses, int(e.Wanted())) {

@@ -30,6 +30,7 @@ type Node interface {
 	OpenBlob(ctx context.Context, digest ledger.Digest) (r io.ReadSeekCloser, size int64, err error)
 	SpreadBlob(ctx context.Context, digest ledger.Digest) error
 	Blobs() *blobs.Store
+	Collect(ctx context.Context) error
 
 	Members(ctx context.Context) ([]consensus.Member, error)
 	AddNonvoter(ctx context.Context, name, peer string) error

@@ -98,6 +98,8 @@ type Server struct {
 
 	gate   sync.RWMutex // every request holds it for reading
 	closed bool
+
+	readers readers
 }
 
 // New makes a server. Its handlers answer requests, and Lead does the leader's work.

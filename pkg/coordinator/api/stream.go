@@ -306,8 +306,8 @@ func (c *Client) Backup(ctx context.Context, w io.Writer) (int64, error) {
 	return n, nil
 }
 
-// BackupState passes the first part of a backup to read: the manifest and the state, without the blobs. [Client.Blob] can fetch these.
-// Coordinators keep blobs for ten minutes after the state no longer refers to them.
+// BackupState passes the first part of a backup to read: the manifest and the state, without the blobs. [Client.Blob] can fetch these,
+// after [Client.KeepBlobs].
 func (c *Client) BackupState(ctx context.Context, read func(io.Reader) error) error {
 	res, err := c.send(ctx, request{method: http.MethodGet, path: path("backup"), query: url.Values{"blobs": {"0"}}, twice: true, silence: slow})
 	if err != nil {
