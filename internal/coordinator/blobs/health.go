@@ -30,6 +30,7 @@ func IsDiskFault(err error) bool { return errors.Is(err, ErrFull) || errors.Is(e
 type diskFault struct {
 	text      string
 	is, cause error
+	bytes     int64 // that were refused
 }
 
 func (f *diskFault) Error() string { return f.text }
@@ -133,7 +134,7 @@ func (s *Store) Fits(bytes int64) (bool, error) {
 
 // Refuse records that there is no room for so many bytes, and returns that as an ErrFull.
 func (s *Store) Refuse(bytes int64) error {
-	err := &diskFault{text: fmt.Sprintf("disk is too full for %.0f MB more", math.Ceil(float64(max(bytes, 1))/1e6)), is: ErrFull}
+	err := &diskFault{text: fmt.Sprintf("disk is too full for %.0f MB more", math.Ceil(float64(max(bytes, 1))/1e6)), is: ErrFull, bytes: bytes}
 	h := &s.health
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -141,6 +142,14 @@ func (s *Store) Refuse(bytes int64) error {
 		h.refused = setback{err, bytes, time.Now()}
 	}
 	return err
+}
+
+// RefusedBytes returns the bytes for which an error of [Store.Refuse] had no room; 0 for other errors, also those of peers.
+func RefusedBytes(err error) int64 {
+	if fault, is := errors.AsType[*diskFault](err); is {
+		return fault.bytes
+	}
+	return 0
 }
 
 // maxReserve is the largest reserve on a large disk, in bytes.
@@ -172,18 +181,18 @@ func (s *Store) explain(dir string, err error) error {
 	errno, _ := errors.AsType[syscall.Errno](err)
 	switch errno {
 	case syscall.EDQUOT:
-		return &diskFault{"disk quota is used up", ErrFull, err}
+		return &diskFault{text: "disk quota is used up", is: ErrFull, cause: err}
 	case syscall.ENOSPC:
 		if room, _ := s.roomIn(dir); room > 0 {
-			return &diskFault{"disk has free bytes, but no room for another file: it may be out of inodes", ErrFull, err}
+			return &diskFault{text: "disk has free bytes, but no room for another file: it may be out of inodes", is: ErrFull, cause: err}
 		}
-		return &diskFault{ErrFull.Error(), ErrFull, err}
+		return &diskFault{text: ErrFull.Error(), is: ErrFull, cause: err}
 	case syscall.EROFS:
-		return &diskFault{"disk is read-only", ErrUnwritable, err}
+		return &diskFault{text: "disk is read-only", is: ErrUnwritable, cause: err}
 	case 0:
-		return &diskFault{"disk fails: " + err.Error(), ErrUnwritable, err}
+		return &diskFault{text: "disk fails: " + err.Error(), is: ErrUnwritable, cause: err}
 	}
-	return &diskFault{"disk fails: " + errno.Error(), ErrUnwritable, err} // without the name of a temporary file
+	return &diskFault{text: "disk fails: " + errno.Error(), is: ErrUnwritable, cause: err} // without the name of a temporary file
 }
 
 // Probe measures the room and writes small files. So a fault is found before a blob needs the disk, and ends when the disk has recovered.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
+	"github.com/kelvin-ebm/kelvin/internal/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
@@ -63,7 +64,11 @@ type driver struct {
 	saying  sync.Mutex       // held while an event about the loss or the return of all replicas is written
 	isAlone bool             // no replica is left
 
-	unpaused atomic.Uint64 // see activeSince
+	storing     context.Context // writes wait for disks until it ends
+	stopStoring context.CancelCauseFunc
+	othersWait  time.Time     // since when others lack replicas while a checkpoint waits; guarded by saying
+	aside       atomic.Bool   // see standsAside
+	unpaused    atomic.Uint64 // see activeSince
 
 	mu       sync.Mutex
 	fleet    *coordinator.Fleet // nil until it is open
@@ -96,7 +101,8 @@ func drive(lead context.Context, s site, exp ledger.Experiment, before failures)
 	d.asked, d.stopWaiting = context.WithCancelCause(lead)
 	d.listen()
 	d.store = coordinator.NewLedgerStore(lead, s.node, exp.ID, d.committed)
-	d.store.WaitForDisks(d.asked, func(fault error) { d.waitsForDisks(lead, fault) })
+	d.storing, d.stopStoring = context.WithCancelCause(d.asked)
+	d.store.WaitForDisks(d.storing, func(fault error) { d.waitsForDisks(lead, fault) })
 	if before.all > 0 {
 		d.pauses(lead, true) // see rest
 	}
@@ -202,6 +208,10 @@ func (d *driver) run(lead context.Context) {
 		made, err = work(fleet)
 	}
 	asked := errors.Is(err, errAsked) || err != nil && errors.Is(context.Cause(d.asked), errAsked)
+	if aside, is := errors.AsType[asideError](context.Cause(d.storing)); is && blobs.IsDiskFault(err) && !asked {
+		d.standAside(lead, fleet, aside.bytes)
+		return
+	}
 	if asked && lead.Err() == nil {
 		err = d.stopAsAsked(lead, fleet)
 	} else if err == nil {

@@ -20,6 +20,11 @@ const (
 	noDisk = "for a disk for its checkpoints: "
 )
 
+// waitedForDisks reports whether an event says that a checkpoint waits for disks.
+func waitedForDisks(event ledger.Event) bool {
+	return strings.Contains(event.Text, noRoom) || strings.Contains(event.Text, noDisk)
+}
+
 // waitsForDisks records that a checkpoint cannot be stored, or with nil that it has been.
 func (d *driver) waitsForDisks(lead context.Context, fault error) {
 	why := ""
@@ -35,6 +40,7 @@ func (d *driver) waitsForDisks(lead context.Context, fault error) {
 	next, _ := d.ending()
 	d.mu.Unlock()
 	d.pauses(lead, fault != nil)
+	d.considerStandingAside(lead, fault)
 	switch {
 	case fault != nil && next != 0:
 		d.stopWaiting(errAsked)

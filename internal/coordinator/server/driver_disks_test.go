@@ -58,6 +58,43 @@ func TestAnExperimentWaitsForADiskWithoutRepeatingSteps(t *testing.T) {
 	}
 }
 
+func TestAnExperimentThatDoesNotFitGivesItsReplicasToOthers(t *testing.T) {
+	t.Parallel()
+	s := newDriven(t, strings.Replace(driven, "steps: 4000", "steps: 4000000", 1))
+	one := s.start(s.lead, s.exp()).(*driver)
+	s.replica(t.Context(), "0")
+	s.until(t, "a cut", func(e ledger.Experiment) bool { return e.Phase == ledger.Running && len(e.Cuts) > 1 })
+	tooLarge := s.node.Blobs().Refuse(1 << 60)
+	consider := func() {
+		one.saying.Lock()
+		defer one.saying.Unlock()
+		one.othersWait = time.Now().Add(-asideAfter)
+		one.considerStandingAside(s.lead, tooLarge)
+	}
+	defer s.spoilDisk(t)()
+	s.until(t, "the wait", waitsForADisk)
+	if consider(); one.storing.Err() != nil {
+		t.Error("it gives up its replicas, though nobody needs them")
+	}
+	for _, cmd := range []ledger.Command{
+		ledger.ExpCreate{Name: "small", Owner: "me", Spec: []byte("name: small"), Steps: 1, Shards: 1, Min: 1},
+		ledger.ExpPhase{Phase: ledger.Queued, Message: "for replicas, 1 are needed to begin"},
+	} {
+		if out, err := s.node.Apply(s.lead, ledger.ID{10}, cmd); err != nil || out.Err != nil {
+			t.Fatal(err, out.Err)
+		}
+	}
+	consider()
+	exp := s.until(t, "no replicas", func(e ledger.Experiment) bool { return len(e.Replicas)+len(e.Holders) == 0 })
+	free := []idleReplica{{id: "0"}}
+	(&leadership{drivers: map[ledger.ID]Driver{s.id: one}}).avoidAside(free)
+	if given := newPlan([]ledger.Experiment{exp}, free, false).give; len(given) > 0 || exp.Phase != ledger.Waiting || one.ended() {
+		t.Errorf("%v (%s) gets %v, want it to wait without replicas", exp.Phase, exp.Message, given)
+	}
+	s.apply(t, ledger.ExpSet{Desired: ledger.Cancel})
+	<-one.Done()
+}
+
 func TestLossesDuringAPauseOfTheLeaderDoNotCount(t *testing.T) {
 	t.Parallel()
 	s := newDriven(t, driven)

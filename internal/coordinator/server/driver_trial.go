@@ -37,13 +37,13 @@ type trials struct {
 
 func newTrials() *trials { return &trials{turn: make(chan struct{}, 1)} }
 
-// countEndedLeaders returns how many leaders have started an experiment since its last progress, survived trial or change by a user, and
-// how many of them on trial. It stops at a start by this process, which has evidently not ended.
+// countEndedLeaders returns how many leaders have started an experiment since its last progress, survived trial, wait for disks or change by a
+// user, and how many of them on trial. It stops at a start by this process, which has evidently not ended.
 func (t *trials) countEndedLeaders(e *ledger.Experiment) (leaders, tried int) {
 	progress := findProgress(e)
 	seen := map[string]bool{}
 	for _, event := range slices.Backward(e.Events) {
-		if event.Index <= progress || event.Kind == "set" || isResumeWithChange(event) || event.Kind == trialKind {
+		if event.Index <= progress || event.Kind == "set" || isResumeWithChange(event) || event.Kind == trialKind || waitedForDisks(event) {
 			break
 		}
 		if event.Kind != leaderKind {

@@ -82,7 +82,9 @@ func tooManyLosses(losses []replicaLoss, wanted int) bool {
 
 // separateCrashing gives the cards of a process to only one of the experiments that keep losing replicas. One that crashes the process takes
 // the replicas of its neighbours along, and they would be held for it. They are separated in the last round before that can happen.
+// It also keeps all replicas from the experiments that stand aside.
 func (l *leadership) separateCrashing(exps []ledger.Experiment, replicas []idleReplica) {
+	l.avoidAside(replicas)
 	var crashing []*contender
 	for i := range exps {
 		e := &exps[i]
