@@ -40,7 +40,7 @@ func (d *driver) considerStandingAside(lead context.Context, fault error) {
 
 func (d *driver) othersLackReplicas(ctx context.Context) (lack bool) {
 	_, _, _ = d.node.View(ctx, consensus.Stale, func(st *ledger.State) { // never fails
-		for _, e := range st.Working() {
+		for e := range st.All() {
 			lack = lack || e.ID != d.exp.ID && e.Desired == ledger.Run && strings.HasPrefix(e.Message, "for replicas")
 		}
 	})
