@@ -210,6 +210,24 @@ func (s *archive) full(gap uint64) (h *History, last uint64) {
 	return h, last
 }
 
+// The blobs that the ledger no longer names are removed within seconds.
+func TestAThinnedHistoryNamesNoRemovedBlob(t *testing.T) {
+	s := &archive{T: t, blobs: map[ledger.Digest][]byte{}}
+	h, last := s.full(100)
+	for step := last + 1; step < last+4; step++ {
+		s.put(h)
+		maps.DeleteFunc(s.blobs, func(d ledger.Digest, _ []byte) bool {
+			return !slices.ContainsFunc(s.exp.History, func(segment ledger.Segment) bool { return segment.Digest == d })
+		})
+		if _, err := s.open(step).All(t.Context()); err != nil {
+			t.Fatalf("before step %d: %v", step, err)
+		}
+		if err := h.Write(record(step)); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
 // Cuts continue whatever cannot be read of a history that has to be thinned out.
 func TestAFullHistoryIsThinnedWhereItCanBeRead(t *testing.T) {
 	for _, tc := range []struct {
