@@ -22,10 +22,11 @@ loss:
   kind: equilibrium_matching
   coupling: {kind: exact_ot}
   ct: truncated              # c falls to 0 over the last fifth of the path: the field is 0 at the data
-  ct_multiplier: 1.15        # the default, 4, is for descents that run until they stop
+  ct_multiplier: 1.15        # the speed along a path
 
 sampler:
-  kind: flow                 # dx = −f(x, 0) dt for one unit of time
+  kind: flow                 # dx = −f(x, 0) dt
+  duration: 1                # a little longer than the default, 1/ct_multiplier
   integrator: dopri5
 
 optimizer:

@@ -8,4 +8,4 @@ model: {kind: transformer, patch_size: 2, embed_dim: 64, depth: 3, num_heads: 4,
 loss: {kind: equilibrium_matching, label_dropout: 0.1}
 sampler: {kind: flow, duration: 0.3, guidance_scale: 1.5}
 optimizer: {kind: adam, lr: {kind: hold_cosine, start: 1e-3, end: 1e-5, hold: 0.5}, ema: 0.999}
-train: {steps: 3000, batch: 64}
+train: {steps: 3000, batch: 64, patience: 0}  # without validation, so that all of the few images are learnt

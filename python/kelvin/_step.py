@@ -55,9 +55,10 @@ class Step:
     @property
     def second_order(self) -> bool:
         """Whether the loss computes with the network's gradient for x, as score matching does."""
-        kind, energy = (self.sections.get("loss") or {}).get("kind"), self.sections.get("model", {}).get("energy")
-        plain_field = self.inputs.field and energy in (None, "none")
-        return kind not in _FIRST_ORDER_LOSSES and not plain_field and self.inputs.encoding != "indices"
+        loss = self.sections.get("loss") or {}
+        energies = (self.sections.get("model", {}).get("energy"), loss.get("energy_type"))
+        plain_field = self.inputs.field and all(energy in (None, "none") for energy in energies)
+        return loss.get("kind") not in _FIRST_ORDER_LOSSES and not plain_field and self.inputs.encoding != "indices"
 
     @property
     def objectives(self) -> list[Objective]:
