@@ -177,10 +177,10 @@ func tabulateNumbers(c *runs.Comparison) *console.Sheet {
 	return s
 }
 
-// explainEnds returns a line for each run that has a reason for its state.
+// explainEnds returns a line for each run without results that has a reason for its state.
 func explainEnds(c *runs.Comparison, name func(*summary.Run) string) (notes []string) {
 	for _, r := range c.Runs {
-		if r.Why != "" {
+		if r.Why != "" && !r.Evaluated {
 			notes = append(notes, fmt.Sprintf("%s %s: %s", name(r.Run), r.State, console.OneLine(r.Why)))
 		}
 	}

@@ -171,7 +171,21 @@ func (e conditionalRecipe) addFlowLikelihood(ctx context.Context, solver *contex
 	if ev.NLLNote = model.FieldOf(e.model).WhyNoDensity(); ev.NLLNote != "" {
 		return nil
 	}
-	plan := e.evaluator.planDivergence(ev.Step, len(test.rows))
+	test, err := e.measureFlowRows(ctx, solver, ev.Step, test)
+	if err != nil {
+		return err
+	}
+	nll, stdErr := test.weighted(e.model.Test, test.nll).mean()
+	if math.IsNaN(nll) || math.IsInf(nll, 0) {
+		return errNoFlowDensity
+	}
+	e.evaluator.setFlowNLL(ev, solver.Density.IsExact(), nll, stdErr, len(test.rows))
+	return e.measureFit(ev, test, measuredRows{})
+}
+
+// measureFlowRows returns as many of the first rows as the budget after a number of steps allows, with their −log p.
+func (e conditionalRecipe) measureFlowRows(ctx context.Context, solver *contexts.Solver, step int, test measuredRows) (measuredRows, error) {
+	plan := e.evaluator.planDivergence(step, len(test.rows))
 	plan.adapt(&solver.Density.Model)
 	n := 0
 	for n < plan.rows && solver.Density.Gradients() <= plan.gradients {
@@ -179,15 +193,38 @@ func (e conditionalRecipe) addFlowLikelihood(ctx context.Context, solver *contex
 		nodes := e.model.Contexts().NodesOfRows(test.y[n*solver.Dim : next*solver.Dim])
 		nll, _, err := solver.FlowEnergies(ctx, nodes, test.x[n*solver.Width:next*solver.Width])
 		if err != nil {
-			return fmt.Errorf("no likelihood: %w", err)
+			return test, fmt.Errorf("no likelihood: %w", err)
 		}
 		test.nll, n = append(test.nll, nll...), next
 	}
-	test = measuredRows{rows: test.rows[:n], y: test.y[:n*solver.Dim], x: test.x[:n*solver.Width], nll: test.nll}
-	nll, stdErr := test.weighted(e.model.Test, test.nll).mean()
-	if math.IsNaN(nll) || math.IsInf(nll, 0) {
-		return errNoFlowDensity
+	return measuredRows{rows: test.rows[:n], y: test.y[:n*solver.Dim], x: test.x[:n*solver.Width], nll: test.nll}, nil
+}
+
+// measureFlow returns −log p of the scaled test rows of a flow, with or without contexts, as far as the budget reaches.
+func (e Evaluator) measureFlow(ctx context.Context, b *backend.Backend, w model.Snapshot) (weighted, error) {
+	if recipe, has := e.recipe().(conditionalRecipe); has {
+		solver, err := e.Contexts().NewSolver(b, w)
+		if err != nil {
+			return weighted{}, err
+		}
+		defer solver.Close()
+		const orderStream = 63
+		order := rng.New(e.Config.Seed, rng.Evaluate, orderStream, 0).Perm(e.Test.N())
+		rows := measuredRows{rows: order[:min(len(order), e.Config.Evaluate.Samples)]}
+		rows.y, rows.x = model.RowsWithContexts(e.Test, rows.rows)
+		if rows, err = recipe.measureFlowRows(ctx, solver, w.Step, rows); err != nil {
+			return weighted{}, err
+		}
+		return rows.weighted(e.Test, rows.nll), nil
 	}
-	e.evaluator.setFlowNLL(ev, solver.Density.IsExact(), nll, stdErr, n)
-	return e.measureFit(ev, test, measuredRows{})
+	density, err := model.FieldOf(e.Model).DescribeDensity(b, w.Theta)
+	if err != nil {
+		return weighted{}, err
+	}
+	plan := e.planDivergence(w.Step, e.Test.N())
+	plan.adapt(&density)
+	solver := flowdensity.NewSolver(b, density)
+	defer solver.Close()
+	_, nll, err := flowRecipe{plainRecipe{e.Model, e}}.measureRows(ctx, solver, e.Test, plan.rows, plan.gradients)
+	return nll, err
 }

@@ -22,7 +22,7 @@ import (
 type Validation struct {
 	Rows     int       `json:"rows"`
 	NLL      *float64  `json:"nll,omitempty"`
-	Batches  []float64 `json:"batches,omitempty"` // the NLL of equal parts of the rows, in their order; nil without one log Z for all rows
+	Batches  []float64 `json:"batches,omitempty"` // the NLL of equal parts of the rows, in their order; nil unless all were measured so
 	MMD2     *float64  `json:"mmd2,omitempty"`
 	SlicedW2 *float64  `json:"sliced_w2,omitempty"`
 }
@@ -69,7 +69,8 @@ func (e Evaluator) validateLikelihood(ctx context.Context, b *backend.Backend, w
 	if ev.Quoted() == nil {
 		return nil
 	}
-	if ev.LogZ == nil { // Each row has a constant of its own.
+	isFlow := ev.NLLKind == byDivergence || ev.NLLKind == byProbes
+	if ev.LogZ == nil && !isFlow { // Each row has a constant of its own.
 		m := &Monitor{}
 		defer m.Close()
 		values, err := e.recipe().monitor(ctx, m, b, w, l)
@@ -78,10 +79,13 @@ func (e Evaluator) validateLikelihood(ctx context.Context, b *backend.Backend, w
 		}
 		return err
 	}
-	if err := e.checkBox(); err != nil {
-		return err
+	var energy weighted
+	err, offset := e.checkBox(), ev.NLLOffset
+	if isFlow {
+		energy, err = e.measureFlow(ctx, b, w)
+	} else if offset += *StateLogZ(ev); err == nil {
+		energy, err = e.rowEnergies(l, e.Test, e.Test.N())
 	}
-	energy, err := e.rowEnergies(l, e.Test, e.Test.N())
 	if err != nil {
 		return err
 	}
@@ -89,9 +93,11 @@ func (e Evaluator) validateLikelihood(ctx context.Context, b *backend.Backend, w
 	if !stats.IsFinite(mean) {
 		return fmt.Errorf("their mean energy is %v: no likelihood", mean)
 	}
-	offset := *StateLogZ(ev) + ev.NLLOffset
 	ev.Validation.NLL = new(mean + offset)
 	n := len(energy.values)
+	if n < e.Test.N() || e.Kind() == model.Conditional { // Other runs measure other rows, or in another order.
+		return nil
+	}
 	batches := make([]float64, min(numBatches, n))
 	for k := range batches {
 		from, to := k*n/len(batches), (k+1)*n/len(batches)

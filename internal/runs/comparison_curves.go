@@ -48,7 +48,7 @@ func (c *Comparison) listPanels() []plots.Panel {
 		if !column.Drawn(true) || column.Key == "grad_norm" && c.hasAny(func(r *Outcome) bool { return r.Loss != c.Runs[0].Loss }) {
 			continue
 		}
-		if strings.HasPrefix(column.Title, "held-out") {
+		if isHeldOut(column) {
 			heldOut = append(heldOut, c.drawColumn(column)...)
 		} else {
 			others = append(others, c.drawColumn(column)...)
@@ -56,6 +56,8 @@ func (c *Comparison) listPanels() []plots.Panel {
 	}
 	return append(heldOut, others...)
 }
+
+func isHeldOut(column runlog.Column) bool { return strings.HasPrefix(column.Title, "held-out") }
 
 // drawColumn returns the panel of a column, or for a loss one for each group of settings with the same loss.
 func (c *Comparison) drawColumn(column runlog.Column) (panels []plots.Panel) {
@@ -65,7 +67,11 @@ func (c *Comparison) drawColumn(column runlog.Column) (panels []plots.Panel) {
 	}
 	var losses []string // of the panels
 	for i, s := range c.Settings {
-		series := averageCurves(c.OutcomesOf(s), column.Key)
+		first := 0
+		if isHeldOut(column) { // That of the untrained model would flatten all differences.
+			first = 1
+		}
+		series := averageCurves(c.OutcomesOf(s), column.Key, first)
 		if len(series.X) == 0 {
 			continue
 		}
@@ -94,12 +100,13 @@ func (c *Comparison) nameCurve(s *summary.Setting) string {
 	return s.Name
 }
 
-// averageCurves returns the mean of a column at each step, over the runs that have it there, with its standard error if there are several.
-func averageCurves(runs []*Outcome, key string) (mean plots.Series) {
+// averageCurves returns the mean of a column at each step from first on, over the runs that have it there, with its standard error if
+// there are several.
+func averageCurves(runs []*Outcome, key string, first int) (mean plots.Series) {
 	values := map[int][]float64{}
 	for _, r := range runs {
 		for _, rec := range r.Records {
-			if v, has := readLowest(rec, key); has {
+			if v, has := readLowest(rec, key); has && rec.Step >= first {
 				values[rec.Step] = append(values[rec.Step], v)
 			}
 		}

@@ -85,7 +85,7 @@ func (r *race) see(t *Trial, rec runlog.Record) string {
 	if share < grace {
 		return ""
 	}
-	key, name := nllKey, "test NLL"
+	key, name := nllKey, "held-out NLL"
 	if _, isLoss := rec.Number(evaluate.LossKey); isLoss {
 		key, name = evaluate.LossKey, "held-out loss"
 	} else if _, fresh := t.readFigure(rec, nllKey); !fresh {
