@@ -63,7 +63,7 @@ func (e Evaluator) advise(ev *Evaluation) {
 	add(e.describeCopies(ev))
 	explained := len(all) > 0
 	if ev.Outside != nil && *ev.Outside > 0.1 {
-		add(advice.Warnf("samples_outside", "%.0f %% of the samples are far outside of all data", 100**ev.Outside).With(": use ", confining(e.Config)...))
+		add(advice.Warnf("samples_outside", "%.0f %% of the samples are far outside of all data", 100**ev.Outside).With(": use ", e.confineSamples(ev)...))
 	}
 	if ev.Overfitted {
 		add(e.describeOverfitting(ev))

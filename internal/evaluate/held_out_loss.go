@@ -76,6 +76,16 @@ func findLossTrend(records []runlog.Record) lossTrend {
 	return trendUnknown
 }
 
+// confineSamples returns the remedies for samples that leave the data, with more steps for a field only if its held-out loss still falls.
+func (e Evaluator) confineSamples(ev *Evaluation) remedies {
+	r := confining(e.Config)
+	instead := e.insteadOfMoreSteps(ev)
+	if instead == nil || !e.Config.Sampler.IsFlow() {
+		return r
+	}
+	return append(r[1:], instead...) // The first remedy of a flow is more steps.
+}
+
 // insteadOfMoreSteps returns the remedies for poor samples of a field whose held-out loss is not known to fall; else nil.
 func (e Evaluator) insteadOfMoreSteps(ev *Evaluation) (r remedies) {
 	const checks = 12

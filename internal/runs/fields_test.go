@@ -155,12 +155,12 @@ func TestAFieldOnFewRowsDoesNotCopyThemOrSaysSo(t *testing.T) {
 	testlength.Slow(t)
 	const dim = 8
 	rows := rng.New(1, rng.Sample, 0, 0).Normals(dim * 60)
-	sets := []string{"model.hidden=[64, 64]", "train={steps: 1200, batch: 128}", "optimizer.lr={kind: cosine, start: 0.01, end: 0.001}", "data.test_fraction=0.5"}
+	sets := []string{"model.hidden=[64, 64]", "train={steps: 1200, batch: 128}", "data.test_fraction=0.5"}
 	validated, _ := trainField(t, loadField(t, "flow_matching", rows, dim, sets...), options(t.TempDir()))
 	if ev := validated.Evaluation; slices.Contains(ev.AdviceCodes, "copies") || *ev.Kept == ev.Step || strings.Contains(strings.Join(ev.Advice, " "), "train.steps") {
 		t.Errorf("with validation: weights of step %d with the advice %q, want earlier ones without copies, and no more steps", *ev.Kept, ev.Advice)
 	}
-	last, _ := trainField(t, loadField(t, "flow_matching", rows, dim, append(sets, "train.patience=0")...), options(t.TempDir()))
+	last, _ := trainField(t, loadField(t, "flow_matching", rows, dim, append(sets, "train.patience=0", "optimizer.lr=0.01")...), options(t.TempDir()))
 	if ev := last.Evaluation; !slices.Contains(ev.AdviceCodes, "copies") {
 		t.Errorf("without validation: %+v with the advice %q, want a finding about copies", ev.Copies, ev.Advice)
 	}

@@ -136,8 +136,9 @@ backend: {kind: KIND}
 		t.Fatal(err)
 	}
 	var mean [2]float64
+	points := run.Parts.InUnits(samples)
 	for i, label := range samples.Labels {
-		mean[label] += float64(samples.X[2*i]) / 200
+		mean[label] += points[2*i] / 200
 	}
 	if math.Abs(mean[0]+2) > 0.2 || math.Abs(mean[1]-2) > 0.2 {
 		t.Errorf("means %.2f and %.2f, want −2 and 2", mean[0], mean[1])
