@@ -154,7 +154,7 @@ func (e Evaluator) describeCopies(ev *Evaluation) (none advice.Finding) {
 
 // copiesNumber returns the share of copies as a metric.
 func (ev *Evaluation) copiesNumber() Number {
-	n := Number{Key: "copies", Title: "samples next to a training row", Format: "%.3f"}
+	n := Number{Title: "samples next to a training row", Format: "%.3f"}
 	if c := ev.Copies; c != nil {
 		n.Value, n.Remark = &c.Share, fmt.Sprintf("nearer than nearly all held-out rows; up to %.2f may be chance", c.Limit)
 	}
