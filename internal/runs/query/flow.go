@@ -30,14 +30,16 @@ func (m *Model) needsDivergence(r ScoreRequest) bool {
 // checkFlowScore refuses what the divergence of a field cannot give.
 func (m *Model) checkFlowScore(r ScoreRequest) error {
 	switch why := model.FieldOf(m.run.Parts).WhyNoDensity(); {
+	case r.OddCells || r.Classes:
+		return m.checkEnergy()
 	case why != "" && r.LogProb:
 		return failed(NoLogZ, "", "%s has no log_prob: %s", m.name, why)
 	case why != "":
 		return failed(NoEnergy, "", "%s has no energy: %s", m.name, why)
 	case r.Gradients:
 		return failed(NoEnergy, "gradients", "the energy of a flow is an integral along its path, whose gradient is not computed: leave it out")
-	case r.OddCells || r.Classes || r.Product.multiplies():
-		return failed(NoEnergy, "", "%s is a flow, which has only the density of whole rows: odd cells, classes and products need an energy", m.name)
+	case r.Product.multiplies():
+		return failed(NoEnergy, "", "%s is a flow, and a product needs an energy: leave out %s and %s", m.name, Option("times"), Option("weight"))
 	case r.Effort.Scans != 0:
 		return invalid(InvalidOption, "scans", "%s is a flow, which has no ladders: leave it out", m.name)
 	}
