@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -28,6 +29,7 @@ type facts struct {
 	ownEnergy  ownEnergy         // zero unless that network is an energy of x alone
 	network    models.Energy     // that energy, if the defaults may probe it
 	ownRows    *datasets.Dataset // its training rows, if the defaults may follow them
+	ownLoss    losses.Loss       // see [Config.ForOwnLoss]
 	ownImages  bool              // the contexts of its rows have several axes
 	ownScales  bool              // the columns of its rows need a mass
 

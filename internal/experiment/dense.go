@@ -68,7 +68,7 @@ func (c *Config) CheckRecipe() RecipeStatus {
 // for it, and a program's own loop has its own optimizer.
 func (c *Config) describeLostRecipe() string {
 	status := c.CheckRecipe()
-	if status.Level == WholeRecipe || c.recipe != plainRecipe || !c.Loss.Chains() && !c.comparesGradients() || c.learnsOnlyFlow() || c.Model.IsField() || c.discrete() || len(c.Model.Periodic) > 0 ||
+	if status.Level == WholeRecipe || c.recipe != plainRecipe || !c.Loss.Chains() && !c.comparesGradients() || c.learnsOnlyFlow() || c.facts.ownLoss != nil || c.Model.IsField() || c.discrete() || len(c.Model.Periodic) > 0 ||
 		c.facts.ownLoop || c.likeTorchEBM() || c.Data.IsTable() && !c.hasOwnNetwork() {
 		return ""
 	}

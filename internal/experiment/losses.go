@@ -15,7 +15,7 @@ import (
 // suitsRecipe reports whether held-out rows can judge what the loss learns, by their likelihood on a ladder of temperatures.
 func (c *Config) suitsRecipe() bool { return c.learnsOnTemperatures() || c.learnsWithoutLadder() }
 
-// learnsWithoutLadder reports whether the loss fits exp(−E) to the rows in another way than by tempering. model.base: none, and samplers
+// learnsWithoutLadder reports whether the loss fits exp(−E) to the rows in another way than by tempering. model.base: none, and chains
 // that do not aim at exp(−E), ask for the bare method.
 func (c *Config) learnsWithoutLadder() bool {
 	l, s := c.Loss, c.Sampler
@@ -24,18 +24,36 @@ func (c *Config) learnsWithoutLadder() bool {
 		return false
 	case c.transport() || c.Model.IsField() || c.Model.Base == "none" || cmp.Or(c.Tempering.Path, "linear") != "linear":
 		return false
-	case l.Kind == energyMatching && s.IsFlow():
-		return l.EpsilonMax == nil || *l.EpsilonMax > 0
-	case s.Kind != "" && !(samplers.Config{Kind: s.Kind, Test: s.Test}).WithDefaults().Adjusted():
+	case l.Chains():
+		return s.Kind == "" || samplers.Config{Kind: s.Kind, Test: s.Test}.WithDefaults().Adjusted()
+	case s.Settles():
 		return false
+	case c.facts.ownLoss != nil:
+		return !hasTemperature(c.facts.ownLoss)
 	case l.Kind == energyMatching: // At a temperature of 0 it has no distribution.
 		return l.EpsilonMax == nil || *l.EpsilonMax > 0
-	case l.Chains() || c.comparesGradients() || l.Kind == customLoss:
+	case c.comparesGradients() || l.Kind == customLoss:
 		return true
 	}
 	added, err := l.Over(1).Build() // a kind of a program
-	_, hasTemperature := added.(losses.Tempered)
-	return err == nil && !hasTemperature
+	return err == nil && !hasTemperature(added)
+}
+
+func hasTemperature(l losses.Loss) bool {
+	_, has := l.(losses.Tempered)
+	return has
+}
+
+// ForOwnLoss returns the experiment for a program whose loss replaces that of the section. Without chains it gets the defaults of the kind
+// custom.
+func (c *Config) ForOwnLoss(l losses.Loss) *Config {
+	if c.Loss.Chains() {
+		return c
+	}
+	own, f := c.Clone(), c.facts
+	f.ownLoss = l
+	own.update(f)
+	return own
 }
 
 // learnsOnlyFlow reports whether the loss is energy matching without its contrastive part, whose energy is no log density yet.
@@ -88,7 +106,7 @@ func (c *Config) comparesGradients() bool {
 
 // hasKnownScale reports whether the loss is about as large as a log-likelihood, so that the prior and the search can be weighed against it.
 func (c *Config) hasKnownScale() bool {
-	return slices.Contains([]string{temperedCD, plainPCD, plainCD}, c.Loss.Kind) || c.comparesGradients() && !c.learnsOnlyFlow()
+	return slices.Contains([]string{temperedCD, plainPCD, plainCD}, c.Loss.Kind) || c.comparesGradients() && !c.learnsOnlyFlow() && c.facts.ownLoss == nil
 }
 
 // WhitensLoss reports whether the loss of the section sees the rows and the energy in whitened coordinates. That of SGD is left as it
@@ -114,7 +132,7 @@ func (c *Config) fillLoss() {
 func (c *Config) nameBareMethod() (key, setting string) {
 	switch {
 	case c.Loss.Kind == shortRun || c.transport():
-	case c.Sampler.Kind != "" && !c.Sampler.Adjusted():
+	case c.Loss.Chains() && !c.Sampler.Adjusted() || c.Sampler.Settles():
 		return "sampler.kind", c.Sampler.Kind
 	case c.isGiven("model.base") && c.Model.Base == "none":
 		return "model.base", c.Model.Base

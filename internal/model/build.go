@@ -77,6 +77,9 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	if network != nil {
 		cfg = cfg.ForOwnNetwork()
 	}
+	if loss != nil {
+		cfg = cfg.ForOwnLoss(loss)
+	}
 	if isEnergyOfStates(network) {
 		cfg = cfg.ForOwnEnergy(models.NumParams(network))
 		cfg = onBaseOf(given, cfg).ForPlainEnergyOn(network.(models.Energy), o.Data)

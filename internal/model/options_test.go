@@ -104,6 +104,7 @@ func TestOnlyKeysTurnOffTheRecipeOfADenseNetwork(t *testing.T) {
 		{nil, "", ""}, {constant, "", ""}, {sum, "", ""}, {nil, `model.bounds=["-9.."]`, ""}, {nil, "sampler.box=[-9,9]", ""}, {nil, "tempering.rungs=1", ""},
 		{nil, "loss.kind=persistent_cd", ""}, {nil, "loss.kind=contrastive_divergence", ""}, {nil, "loss.kind=energy_matching", ""},
 		{nil, "loss.kind=score_matching", ""}, {sum, "loss.kind=sliced_score_matching", ""}, {constant, "loss.kind=denoising_score_matching", ""},
+		{nil, "loss.kind=score_matching sampler.kind=langevin", ""},
 		{nil, "loss.kind=score_matching model.base=none", "model.base: none"},
 		{nil, "loss.kind=persistent_cd sampler.kind=langevin", "sampler.kind: langevin"},
 		{nil, "tempering.reference=gaussian", "tempering.reference: gaussian"},
