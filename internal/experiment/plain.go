@@ -84,6 +84,7 @@ func (c *Config) followsPlainRecipe() bool {
 // fillPlainModel sets the domain, the base, the coordinates and the ladder.
 func (c *Config) fillPlainModel() {
 	c.fillLossKind()
+	c.fillImagesWithoutLadder()
 	if !c.hasBuffer() && !c.followsPlainRecipe() || c.likeTorchEBM() {
 		return
 	}
