@@ -195,7 +195,7 @@ func TestTermsThatDoNotFitAreRefused(t *testing.T) {
 		"it gives [12] numbers, want one":                {jaxModel, "loss.terms=[{name: a, path: FILES/model.mlir}]"},
 		"depends on no trained parameter":                {classify, "model.frozen=[v]"},
 		"has none: give data.labels":                     {classify, "data={dataset: swiss_roll, samples: 12}"},
-		"loss.kind: score_matching keeps no chains":      {both, "loss.kind=score_matching"},
+		"denoising_score_matching keeps no chains":       {both, "loss.kind=denoising_score_matching"},
 		"not with model.base: mixture":                   {classify, "model={kind: mlp, base: mixture}"},
 		"cannot weight them":                             {both, "tempering.virtual_swaps=true"},
 		"tempering.chains is 4: want train.batch, 12":    {both, "tempering.chains=4"},

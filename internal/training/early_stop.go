@@ -7,6 +7,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -40,6 +41,7 @@ type earlyStop struct {
 	allSteps    bool  // train.all_steps
 	onMixture   bool  // the network corrects a mixture, so that the start is a good model with a certain log Z
 	skipsStart  bool  // the loss has terms, of which the first weights have learnt nothing
+	mayWorsen   bool  // the loss is not the likelihood, which may therefore fall on the training rows too
 	start       check // the first one
 	onNoise     bool  // the rungs are noise levels
 	byLoss      bool  // the checks have [evaluate.LossKey], which stands for the NLL
@@ -60,6 +62,7 @@ func newEarlyStop(cfg *experiment.Config) earlyStop {
 	if cfg.CheckRecipe().IsPlain {
 		p.skipsStart = len(cfg.Loss.Terms) > 0
 		p.onMixture = cfg.Model.Base == "mixture" && !p.skipsStart
+		p.mayWorsen = !cfg.Loss.Chains() || cfg.Loss.Negatives() == losses.NegativesFromData
 	}
 	if len(cfg.Model.Rules) > 0 {
 		p.minGain = worthwhileGain

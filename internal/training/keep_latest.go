@@ -42,6 +42,9 @@ const toleratedLossShare = 0.005
 // minHarm is the loss against its start, in nats, from which a network on a mixture is not kept.
 const minHarm = 0.01
 
+// maxHarmlessLoss is the loss against its best check, in nats, beyond which a training that does not maximise the likelihood keeps no weights.
+const maxHarmlessLoss = 0.05
+
 // harmlessGap is a generalisation gap, in nats, that good models have too.
 const harmlessGap = 1
 
@@ -89,6 +92,9 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 		p.reference, p.without = now, 0
 	case p.onNoise && loss <= 2*noise: // The last steps correct the shares of the modes, which the likelihood hardly shows.
 		p.without = 0
+	case p.mayWorsen && loss > max(2*noise, maxHarmlessLoss) && (!p.reference.isUnconverged || widened > noise):
+		p.without++
+		return false
 	case loss > 0 && widened > max(noise, loss/2), loss > noise && now.stdErr == 0:
 		p.without++
 		if loss > now.lossByChance(p.reference) {

@@ -128,3 +128,14 @@ func TestAValidationOutlierIsNoSignOfHiddenWells(t *testing.T) {
 		}
 	}
 }
+
+// Score matching on few rows loses the shares of the modes too, so the gap explains less than half of its loss.
+func TestAnotherLossThanTheLikelihoodKeepsNoWorseWeights(t *testing.T) {
+	for _, mayWorsen := range []bool{false, true} {
+		early := earlyStop{keepsLatest: true, mayWorsen: mayWorsen}
+		early.seeLatest(check{step: 120, nll: 23, stdErr: 0.02, gap: 0.2}, 23)
+		if kept := early.seeLatest(check{step: 300, nll: 26.6, stdErr: 0.18, gap: 1.8, isUnconverged: true}, 26.6); kept == mayWorsen {
+			t.Errorf("the likelihood may worsen: %t, and the weights are kept: %t", mayWorsen, kept)
+		}
+	}
+}
