@@ -158,7 +158,7 @@ func builtIn() []Kind {
 				follows("sample_eps", "distance to keep from the ends of [0, 1] if the field's prediction has no limit there", "0.001, for velocities 0"),
 				option("negate_velocity", "the velocity is −f: a field trained by equilibrium matching, or f = ∇E of an energy trained by energy matching", false),
 				follows("time_invariant", "with negate_velocity: show the field time 0 always", "true"),
-				follows("duration", "with negate_velocity, ode: how long to follow the field, which does not know the time; data are near after about 1/ct_multiplier, and much later only the field's zeros are left", "1"),
+				follows("duration", "with negate_velocity, ode: how long to follow the field, which does not know the time; in an experiment the default is the time that the loss implies, 1/ct_multiplier for its default c(t), since much later only the field's zeros are left", "1"),
 				option("reverse", "from data to noise (ode); for a trained run, set it when you sample, with the rows as starts", false),
 				follows("atol", "adaptive integrators: absolute error allowed in a step", "1e-6"),
 				follows("rtol", "adaptive integrators: error allowed in a step, relative to the state", "1e-3"),

@@ -97,7 +97,7 @@ def test_a_field_with_labels_resumes_with_new_weights_and_not_with_new_code():
     with pytest.raises(kelvin.KelvinError, match="another form: the results differ"):  # although both begin at 0
         train(X, field(0, scale=2.0), steps=4, **keys)
     with pytest.raises(ValueError, match=r"it lacks \['last'\]"):
-        run.load_into({"classes": np.zeros((3, 3), "float32")})
+        run.load_into({"classes": np.zeros((3, 3), "float32")}, network_alone=True)
 
 
 def test_weights_are_those_of_the_checkpoint_after_an_interrupted_continuation():

@@ -27,9 +27,11 @@ type Loss struct {
 
 // Experiment is what is timed, without the overrides.
 func (r *Loss) Experiment(backendKind string) string {
+	lesson := losses.Config{Kind: r.Loss}.Teaches()
+	learnsField := lesson == losses.Velocity || lesson == losses.Descent
 	if r.Model == "" {
 		r.Model = "mlp"
-		if loss := (losses.Config{Kind: r.Loss}); loss.Teaches() == losses.Velocity || loss.Teaches() == losses.Descent {
+		if learnsField {
 			r.Model = "field_mlp"
 		}
 	}
@@ -41,6 +43,9 @@ train: {steps: 1000000, batch: %d}
 `, r.Model, hidden(r.Model), r.Loss, r.Batch)
 	if (losses.Config{Kind: r.Loss}).Chains() {
 		text += "sampler: {kind: langevin, steps: 10, step_size: 0.01}\n"
+	}
+	if learnsField { // On a file, its recipe would add the time of SOAP.
+		text += "optimizer: {kind: adam, ema: 0}\n"
 	}
 	if backendKind != "" {
 		text += fmt.Sprintf("backend: {kind: %q}\n", backendKind)
