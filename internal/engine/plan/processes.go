@@ -1,7 +1,7 @@
 package plan
 
 // Coordinator has the estimated peak memory of a coordinator's process in bytes while it trains: of `coordinator serve`, and of `train` beside
-// replica processes, which also builds the model. Both stream checkpoints to their disk.
+// replica processes, which also builds the model. Both stream checkpoints to their disk, and `serve` also the files of networks.
 type Coordinator struct {
 	Serve int `json:"serve"`
 	Train int `json:"train"`
@@ -11,6 +11,10 @@ type Coordinator struct {
 // "Memory of processes" in docs/benchmarks/cluster.md. Nothing was measured on a GPU. They count in copies of the parameters, including the garbage
 // that Go leaves between two collections.
 const megabyte = 1_000_000
+
+// fixedCopies is the peak of a process that builds a model, in times the bytes of its frozen arrays: the file, the forms in which it is sent
+// and read, and garbage.
+const fixedCopies = 8
 
 // footprint is the memory of a replica's process with one backend.
 type footprint struct {
@@ -96,6 +100,7 @@ func (e Experiment) process(r Replica) int {
 	}
 	f := e.footprint()
 	bytes, copies, perGroup := f.base+e.resident(r), f.always, e.Layout.PerGroup()
+	bytes += (fixedCopies - 1 - f.device) * e.Fixed // resident has the others
 	leads := e.leads(r) > 0
 	if e.OnAll || leads {
 		bytes, copies = bytes+f.learningBase, copies+f.learning
@@ -119,5 +124,5 @@ func (e Experiment) coordinator() Coordinator {
 		copies = 6
 	}
 	serve := 125*megabyte + copies*4*e.Params
-	return Coordinator{Serve: serve, Train: max(serve, 150*megabyte+3*4*e.Params)}
+	return Coordinator{Serve: serve, Train: max(serve, 150*megabyte+3*4*e.Params+fixedCopies*e.Fixed)}
 }

@@ -18,6 +18,11 @@ func TestEstimatesForLargeMLPsAreNearMeasuredPeaks(t *testing.T) {
 		return must(t, e, engine.Spread(layout.NumShards(), layout.NumShards())...)
 	}
 	onGo, onXLA := planOf(rungs, wide, true, 0), planOf(rungs, wide, false, 0)
+	frozen := func(megabytes int, onGo bool) *plan.Plan {
+		e := small()
+		e.Layout, e.Accept, e.Fixed, e.OnGo = single, nil, megabytes*1e6, onGo
+		return must(t, e, engine.Spread(1, 1)...)
+	}
 	for _, tc := range []struct {
 		name                string
 		estimate, megabytes int
@@ -29,6 +34,10 @@ func TestEstimatesForLargeMLPsAreNearMeasuredPeaks(t *testing.T) {
 		{"a single replica on go", planOf(single, wide, true, 0).Replicas[0].Process, 531},
 		{"no replica on go", planOf(single, wide, true, 0.99).Alone, 500},
 		{"no replica on XLA", planOf(single, big, false, 0.99).Alone, 1473},
+		{"frozen arrays in a replica on go", frozen(200, true).Replicas[0].Process, 1472},
+		{"frozen arrays in a replica on XLA", frozen(100, false).Replicas[0].Process, 1063},
+		{"frozen arrays with train", frozen(200, true).Coordinator.Train, 1610},
+		{"frozen arrays with serve", frozen(250, true).Coordinator.Serve, 101},
 	} {
 		if ratio := float64(tc.estimate) / 1e6 / float64(tc.megabytes); ratio < 0.9 || ratio > 1.5 {
 			t.Errorf("%s: %d bytes, want 0.9 to 1.5 times the measured %d MB", tc.name, tc.estimate, tc.megabytes)
