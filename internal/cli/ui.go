@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 )
@@ -43,7 +44,7 @@ func openPage(address string, source dashboard.Source) (*page, error) {
 	if err != nil {
 		return nil, fmt.Errorf("page: %w, use a free port such as %s", err, anyPort)
 	}
-	p := &page{hub: dashboard.NewHub(source), served: make(chan error, 1), URL: "http://" + listener.Addr().String() + dashboard.PagePath}
+	p := &page{hub: dashboard.NewHub(source, evaluate.KeyFigures()), served: make(chan error, 1), URL: "http://" + listener.Addr().String() + dashboard.PagePath}
 	p.hub.AllowNotes(p.hub.Key())
 	p.server = &http.Server{Handler: p.hub.Handler(), ReadHeaderTimeout: 10 * time.Second, MaxHeaderBytes: 16 << 10}
 	go func() { p.served <- p.server.Serve(listener) }()
@@ -72,9 +73,10 @@ func (p *page) Close() error {
 // of the run.
 func openTrainingPage(address, out string) (*page, *dashboard.Live, error) {
 	live := dashboard.NewLive()
-	p, err := openPage(address, dashboard.Join(live, runs.NewGallery(filepath.Dir(filepath.Clean(out)))))
-	if err == nil { // without this, the link would open the newest run
-		p.open.Set("run", runs.PageID(out))
+	p, err := openPage(address, dashboard.Join(live, runs.NewGallery(filepath.Dir(filepath.Clean(out)), out)))
+	if err == nil {
+		p.hub.EndWith(runs.PageID(out))
+		p.open.Set("run", runs.PageID(out)) // without this, the link would open the newest run
 	}
 	return p, live, err
 }
@@ -85,7 +87,7 @@ func newUICommand() *cobra.Command {
 		Use:   "ui [RUN…]",
 		Short: "Show runs on a page in the browser",
 		Long: `Show runs on a page in the browser: a table of all runs, and for each one its model, its curves and its ladder. You can also
-compare runs. RUN is the folder of a run, or a folder with such folders (default: runs). The page updates while it is open.
+compare runs. RUN is the folder of a run, or one with runs below it (default: runs). The page updates while it is open.
 It can only be reached from this machine, with the link that it prints, and loads nothing from other hosts. Ctrl-C ends it.`,
 		Example: `  coordinator ui
   coordinator ui runs/two-moons runs/short --listen 127.0.0.1:8080`,

@@ -43,17 +43,14 @@ var (
 	_ dashboard.Notebook = (*Gallery)(nil)
 )
 
-// NewGallery shows the runs in the given folders. Each is a run's folder or contains such folders.
+// NewGallery shows the runs in the given folders. Each is a run's folder or has such folders in it or further down.
 func NewGallery(dirs ...string) *Gallery { return &Gallery{dirs: dirs, folders: folderFinder{}} }
 
 // places returns the folders of all runs.
-func (g *Gallery) places() (out []place) {
+func (g *Gallery) places() []place {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	for _, dir := range g.dirs {
-		out = append(out, g.folders.places(dir)...)
-	}
-	return out
+	return g.folders.places(g.dirs...)
 }
 
 // find returns the folder of a run.
@@ -125,22 +122,24 @@ func (g *Gallery) Watch(_ context.Context, id string) (dashboard.Watch, error) {
 	return &exhibit{id: id, folder: folder{dir: p.dir}}, nil
 }
 
-// exhibit is a run that a page shows. The run may be resumed meanwhile, perhaps from an earlier cut or with other settings.
+// exhibit is a run that a page shows. The run may be resumed meanwhile, perhaps from an earlier cut or with other settings,
+// or be evaluated again, or make way for another run in its folder.
 type exhibit struct {
 	id string
 	folder
-	about    *dashboard.About
-	settings time.Time         // when the settings on the page were written
-	read     int64             // bytes of the metrics that were read
-	last     []byte            // the last line read
-	frames   map[int]time.Time // shown frames by step, with the time when they were written
-	finished bool              // verdict and samples were shown
-	verdict  []string
-	nll      *float64
-	camera   *report.Camera
-	watch    *progress.Watch // finds problems in the records
-	shared   sharedState     // latest state from a running training
-	model    *modelPicture   // of a finished run without frames; nil before it is begun
+	started   time.Time // of the run, which tells it from the next one in its folder
+	about     *dashboard.About
+	settings  time.Time         // when the settings on the page were written
+	read      int64             // bytes of the metrics that were read
+	last      []byte            // the last line read
+	frames    map[int]time.Time // shown frames by step, with the time when they were written
+	finished  bool              // verdict and samples were shown
+	evaluated [2]time.Time      // when the evaluation that was shown was written, and when it was outdated
+	verdict   []string
+	camera    *report.Camera
+	watch     *progress.Watch // finds problems in the records
+	shared    sharedState     // latest state from a running training
+	model     *modelPicture   // of a finished run without frames; nil before it is begun
 }
 
 func (x *exhibit) Close() { x.forgetModel() }
@@ -154,6 +153,12 @@ func (x *exhibit) forgetModel() {
 
 // Next implements [dashboard.Watch].
 func (x *exhibit) Next(context.Context) (u dashboard.Update, err error) {
+	info, _ := runlog.ReadRunInfo(x.dir) // a new run has no run.json yet
+	if x.about != nil && !info.Started.Equal(x.started) {
+		x.forgetModel()
+		*x, u.Replaced = exhibit{id: x.id, folder: x.folder}, true
+	}
+	x.started = info.Started
 	if err := x.describe(); err != nil {
 		return u, err
 	}
@@ -161,34 +166,31 @@ func (x *exhibit) Next(context.Context) (u dashboard.Update, err error) {
 	if u.Records, err = x.records(); err != nil {
 		return u, err
 	}
-	info, _ := runlog.ReadRunInfo(x.dir)
-	state := dashboard.State{Run: rowOf(x.id, x.dir, info), Seconds: info.Seconds}
+	state := dashboard.State{Run: rowOf(x.id, x.dir, info)}
 	if info.Finished.IsZero() {
 		_, state.Message = stateOf(x.dir, info)
 	}
 	if x.last != nil {
-		var last struct {
-			Step    int
-			Seconds float64
-		}
+		var last struct{ Step int }
 		if json.Unmarshal(x.last, &last) == nil && info.Finished.IsZero() { // run.json knows only earlier starts
-			state.Step, state.Seconds = max(state.Step, last.Step), max(state.Seconds, last.Seconds)
+			state.Step = max(state.Step, last.Step)
 		}
 	}
 	if u.Pictures, err = x.fresh(); err != nil {
 		return u, err
 	}
+	evaluated := [2]time.Time{written(x.path(evaluationFile)), written(x.path(OutdatedFile))}
 	switch ended := !info.Finished.IsZero(); {
-	case ended && !x.finished:
+	case ended && (!x.finished || evaluated != x.evaluated):
 		u.Pictures = append(u.Pictures, x.end(info)...)
-		x.finished = true
+		x.finished, x.evaluated = true, evaluated
 	case ended && x.model != nil:
 		u.Pictures = append(u.Pictures, x.model.taken()...)
 	case !ended:
-		x.finished, x.verdict, x.nll = false, nil, nil
+		x.finished, x.verdict = false, nil
 		x.forgetModel()
 	}
-	state.Verdict, state.NLL = x.verdict, x.nll
+	state.Verdict = x.verdict
 	if x.watch != nil {
 		state.Troubles = x.watch.Shown()
 	}
@@ -254,7 +256,7 @@ const smallData = 64 << 20
 
 // look reads the data to show them next to the samples, if this is quick.
 func (x *exhibit) look(cfg *experiment.Config) {
-	if cfg.ModelElsewhere() {
+	if cfg.ModelElsewhere() && !x.lightCut() { // the file of a network is about as large as its checkpoint
 		return
 	}
 	if path := cfg.Data.Path; path != "" {
@@ -355,8 +357,9 @@ func (x *exhibit) fresh() (out []dashboard.Picture, err error) {
 // end reads the evaluation and the samples.
 func (x *exhibit) end(info runlog.RunInfo) []dashboard.Picture {
 	step := info.Steps // of the weights that the samples come from
+	x.verdict = nil
 	if ev, err := ReadStoredEvaluation(x.dir, StoredWeights{Step: info.Steps}); err == nil {
-		x.verdict, x.nll = verdictOf(info, ev), ev.Quoted()
+		x.verdict = verdictOf(info, ev)
 		if ev.Kept != nil {
 			step = *ev.Kept
 		}

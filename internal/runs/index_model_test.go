@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -29,6 +30,14 @@ func TestAFinishedRunShowsItsModel(t *testing.T) {
 		"bits": {strings.ReplaceAll(strings.ReplaceAll(ring, "PATH", ringFile(t)), "steps: 3000", "steps: 3"), func(p dashboard.Picture) bool {
 			return len(p.Charts) == 1 && p.Charts[0].Image.Width == 8 && p.Landscape == nil
 		}},
+		"a user's network": {`
+data: {dataset: two_moons, samples: 32, test_samples: 0}
+model: {kind: onnx, path: ` + filepath.Join(testutil.Root(), "pkg", "models", "testdata", "python", "MLP.onnx") + `, frozen: []}
+tempering: {rungs: 2, chains: 8}
+train: {steps: 3, batch: 8, frames: 0}
+evaluate: {samples: 20, scans: 5, measure: 2, figures: false}
+backend: {kind: KIND}
+`, func(p dashboard.Picture) bool { return p.Landscape != nil }},
 		"three dimensions": {`
 name: blob
 data: {dataset: npz, path: ` + blob + `}

@@ -13,74 +13,11 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
-	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// SweepFile is in the folder of a sweep, next to the folders of its runs.
-const SweepFile = "sweep.json"
-
-// place is the folder of a run.
-type place struct {
-	dir, sweep string
-	at         time.Time // time of the folder: when a file was last added, replaced or removed
-}
-
-// seenFolder is what was found in a folder at the last look.
-type seenFolder struct {
-	at         time.Time
-	run, sweep bool
-}
-
-// folderFinder finds the folders of runs. It caches the results, since most folders have not changed since the last look half a second ago.
-type folderFinder map[string]seenFolder
-
-func (f folderFinder) look(dir string, at time.Time) seenFolder {
-	if seen := f[dir]; !at.IsZero() && seen.at.Equal(at) {
-		return seen
-	}
-	has := func(file string) bool {
-		_, err := os.Stat(filepath.Join(dir, file))
-		return err == nil
-	}
-	seen := seenFolder{at: at, run: has(model.ExperimentFile)}
-	seen.sweep = !seen.run && has(SweepFile)
-	f[dir] = seen
-	return seen
-}
-
-// places returns the folder itself if it is a run's, else the runs in it, including those of sweeps.
-func (f folderFinder) places(dir string) (out []place) {
-	top := f.look(dir, time.Time{})
-	if top.run {
-		return []place{{dir: dir, at: written(dir)}}
-	}
-	var within func(dir, sweep string)
-	within = func(dir, sweep string) {
-		entries, _ := os.ReadDir(dir) // a missing folder may appear later
-		for _, e := range entries {
-			info, err := e.Info()
-			if err != nil || !e.IsDir() || sweep != "" && e.Name()[0] == '.' { // That has the inputs of the sweep.
-				continue
-			}
-			inner := filepath.Join(dir, e.Name())
-			if seen := f.look(inner, info.ModTime()); seen.run {
-				out = append(out, place{inner, sweep, info.ModTime()})
-			} else if seen.sweep && sweep == "" {
-				within(inner, e.Name())
-			}
-		}
-	}
-	if top.sweep {
-		within(dir, filepath.Base(PageID(dir)))
-	} else {
-		within(dir, "")
-	}
-	return out
-}
-
 // rowFiles are the files from which the row of a run is read. It is read again when one of them changes.
-var rowFiles = [...]string{runlog.RunInfoFile, evaluationFile, model.ExperimentFile, runlog.MetricsFile, notesFile}
+var rowFiles = [...]string{runlog.RunInfoFile, evaluationFile, model.ExperimentFile, runlog.MetricsFile, notesFile, OutdatedFile}
 
 type stamps [len(rowFiles)]struct {
 	at   time.Time
@@ -89,20 +26,16 @@ type stamps [len(rowFiles)]struct {
 
 // keptRow is the cached row of a run.
 type keptRow struct {
-	files    stamps
-	at       time.Time // time of the folder
-	until    time.Time // when to check its files again even if the folder has not changed
-	row      dashboard.Run
-	details  dashboard.Details
-	settings map[string]string // all of them
-	sent     *dashboard.Details
+	files stamps
+	at    time.Time // time of the folder
+	until time.Time // when to check its files again even if the folder has not changed
+	row   dashboard.Run
 }
 
 // rowKeeper caches rows, since nearly all of a thousand runs are the same as half a second ago.
 type rowKeeper struct {
-	mu     sync.Mutex
-	rows   map[string]*keptRow
-	varied []string // settings with different values in the runs
+	mu   sync.Mutex
+	rows map[string]*keptRow
 }
 
 // firstRows limits the time for reading new rows in one call, so that a folder with thousands of runs appears step by step.
@@ -112,7 +45,7 @@ const firstRows = 300 * time.Millisecond
 func (k *rowKeeper) list(places []place) (out []dashboard.Run) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	began, changed := time.Now(), false
+	began := time.Now()
 	rows := make(map[string]*keptRow, len(places))
 	for _, p := range places {
 		id := PageID(p.dir)
@@ -129,7 +62,7 @@ func (k *rowKeeper) list(places []place) (out []dashboard.Run) {
 		}
 		files := stampsOf(p.dir)
 		if row == nil || row.files != files || row.going() {
-			row, changed = readRow(id, p, files, row), true
+			row = readRow(id, p, files, row)
 		}
 		row.at, row.until = p.at, began.Add(lookLater)
 		if row.going() {
@@ -137,16 +70,9 @@ func (k *rowKeeper) list(places []place) (out []dashboard.Run) {
 		}
 		rows[id] = row
 	}
-	if changed || len(rows) != len(k.rows) {
-		k.rows = rows
-		all := make([]map[string]string, 0, len(rows))
-		for _, row := range rows {
-			all = append(all, row.settings)
-		}
-		k.varied = report.DifferingSettings(all)
-	}
+	k.rows = rows
 	for _, id := range slices.Sorted(maps.Keys(rows)) {
-		out = append(out, rows[id].told(k.varied))
+		out = append(out, rows[id].row)
 	}
 	slices.SortStableFunc(out, func(a, b dashboard.Run) int { return b.Started.Compare(a.Started) })
 	return out
@@ -172,37 +98,17 @@ func stampsOf(dir string) (out stamps) {
 func readRow(id string, p place, seen stamps, before *keptRow) *keptRow {
 	info, _ := runlog.ReadRunInfo(p.dir) // a new run has no run.json yet
 	row := &keptRow{files: seen, row: rowOf(id, p.dir, info)}
-	d := &row.details
-	d.Sweep = p.sweep
-	if run, _ := ReadSummary(p.dir); run != nil { // A damaged evaluation leaves the other columns.
-		figure := func(key string) *float64 {
-			if !run.Has(key) {
-				return nil
-			}
-			return new(run.Figures[key])
-		}
-		d.Why, d.Seconds, d.Chains = run.Why, run.Figures[summary.SecondsKey], run.Verdict
-		d.Loss, d.NLL, d.MMD2 = figure(summary.LossKey), figure(summary.NLLKey), figure(summary.MMDKey)
-		row.row.Step = run.Steps
+	d := &dashboard.Details{Sweep: p.sweep}
+	if d.Summary, _ = ReadSummary(p.dir); d.Summary != nil { // A damaged evaluation leaves the other columns.
+		d.Why, row.row.Step = d.Summary.Why, d.Summary.Steps
 	}
 	if before != nil && before.files[2] == seen[2] {
-		row.settings = before.settings
+		d.Settings = before.row.Details.Settings
 	} else if text, err := files.ReadText(filepath.Join(p.dir, model.ExperimentFile)); err == nil {
-		row.settings = report.SettingsMap(text)
+		d.Settings = report.SettingsMap(text)
 	}
 	d.Note, _ = ReadNote(p.dir)
-	return row
-}
-
-// told returns the row with the settings in varied.
-func (k *keptRow) told(varied []string) dashboard.Run {
-	d := k.details
-	d.Settings = report.PickSettings(k.settings, varied)
-	if k.sent == nil || !maps.Equal(k.sent.Settings, d.Settings) {
-		k.sent = &d
-	}
-	row := k.row
-	row.Details = k.sent
+	row.row.Details = d
 	return row
 }
 

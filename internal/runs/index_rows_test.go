@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -70,7 +71,7 @@ func BenchmarkRowsOfAThousandRuns(b *testing.B) {
 	})
 }
 
-// The list says how runs ended and why, folds sweeps, and shows different settings.
+// The list says how runs ended and why, folds sweeps, and has their settings.
 func TestTheListOfRuns(t *testing.T) {
 	dir := manyRuns(t, 3)
 	sweep := filepath.Join(dir, "rates")
@@ -109,11 +110,11 @@ func TestTheListOfRuns(t *testing.T) {
 		t.Errorf("phase %s, why %q, want failed with its reason", r.Phase, r.Details.Why)
 	}
 	first := all["/run-0000"].Details
-	if first.NLL == nil || *first.NLL != 2 || first.Loss == nil || *first.Loss != 0.5 {
-		t.Errorf("%+v, want the NLL of the evaluation and the last loss", first)
+	if figures := first.Summary.Figures; figures["nll"] != 2 || figures["loss"] != 0.5 {
+		t.Errorf("%v, want the NLL of the evaluation and the last loss", figures)
 	}
-	if len(first.Settings) != 2 || first.Settings["seed"] != "1" || first.Settings["tempering.rungs"] != "3" {
-		t.Errorf("settings %v, want seed and tempering.rungs, in which the runs differ", first.Settings)
+	if first.Settings["seed"] != "1" || first.Settings["tempering.chains"] != "16" {
+		t.Errorf("settings %v, want those that differ, and those that all runs share", first.Settings)
 	}
 
 	// A note is visible at once, and is stored.
@@ -185,5 +186,24 @@ func TestARunningTrainingSharesItsPage(t *testing.T) {
 		if _, err := os.Stat(filepath.Join(out, name)); err == nil {
 			t.Errorf("%s is left in the folder", name)
 		}
+	}
+}
+
+func TestNestedAndLinkedRunsAreListedOnce(t *testing.T) {
+	dir := manyRuns(t, 1)
+	err := errors.Join(os.Mkdir(filepath.Join(dir, "paper"), 0o755), os.Rename(manyRuns(t, 1), filepath.Join(dir, "paper", "table")))
+	for link, target := range map[string]string{"latest": "run-0000", "loop": ".", "lost": "none", "scratch": manyRuns(t, 1), "theirs": filepath.Join(manyRuns(t, 1), "run-0000")} {
+		err = errors.Join(err, os.Symlink(target, filepath.Join(dir, link)))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, p := range NewGallery(dir).places() {
+		got = append(got, p.sweep+" "+filepath.Base(p.dir))
+	}
+	slices.Sort(got)
+	if want := []string{" run-0000", " theirs", "paper/table run-0000", "scratch run-0000"}; !slices.Equal(got, want) {
+		t.Errorf("%q, want %q", got, want)
 	}
 }

@@ -88,7 +88,7 @@ func TestAWatchedRunGoesBack(t *testing.T) {
 		if !slices.Equal(frames, []int{3}) || len(u.Records) != 4 {
 			t.Errorf("frames %v and %d records of a run that went back and is behind step 4, want that of step 3, and 4", frames, len(u.Records))
 		}
-		if s := u.State; s.Phase != "running" || s.Step != 4 || s.Verdict != nil || s.NLL != nil {
+		if s := u.State; s.Phase != "running" || s.Step != 4 || s.Verdict != nil {
 			t.Errorf("it is %+v, want it running at step 4, without a verdict", s)
 		}
 		if !slices.ContainsFunc(u.About.Settings, func(s dashboard.Setting) bool { return s.Key == "sampler.step_size" && s.Value == "0.02" }) || u.About.Data == nil {

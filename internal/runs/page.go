@@ -187,7 +187,7 @@ func (r *run) showRecord(rec runlog.Record) {
 		troubles = progress.ShownTroubles(r.loop.Lasting())
 	}
 	r.opts.Page.Change(func(st *dashboard.State) {
-		st.Step, st.Seconds, st.Now, st.Troubles = rec.Step, rec.Seconds, nil, troubles
+		st.Step, st.Now, st.Troubles = rec.Step, nil, troubles
 		st.Steps = progress.KnownSteps(r.parts.Steps) // train.max_time may have changed the length.
 	})
 }
@@ -195,7 +195,6 @@ func (r *run) showRecord(rec runlog.Record) {
 // showCut shows the page a cut.
 func (r *run) showCut(step int) {
 	r.opts.Page.Change(func(st *dashboard.State) {
-		st.Seconds = r.loop.Seconds()
 		st.Cuts = append(slices.Clone(st.Cuts[max(0, len(st.Cuts)+1-KeptCuts):]), dashboard.Cut{Step: step, At: time.Now().UTC()})
 	})
 }
@@ -212,8 +211,7 @@ func (r *run) showEnd(ctx context.Context, summary *Summary, err error) {
 			st.Phase, st.Message = endOf(ctx, err)
 			return
 		}
-		st.Phase, st.Step, st.Seconds = r.info.Ended, summary.Steps, summary.Seconds
-		st.Verdict, st.NLL = verdictOf(r.info, summary.Evaluation), summary.Evaluation.Quoted()
+		st.Phase, st.Step, st.Verdict = r.info.Ended, summary.Steps, verdictOf(r.info, summary.Evaluation)
 	})
 }
 

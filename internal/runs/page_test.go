@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
@@ -32,7 +33,7 @@ func TestPageInABrowser(t *testing.T) {
 
 	opts := options(filepath.Join(runs, name))
 	opts.Page = dashboard.NewLive()
-	hub := dashboard.NewHub(dashboard.Join(opts.Page, NewGallery(runs)))
+	hub := dashboard.NewHub(dashboard.Join(opts.Page, NewGallery(runs)), evaluate.KeyFigures())
 	server := httptest.NewServer(hub.Handler())
 	defer server.Close()
 	defer hub.Close() // first, since it has the connections

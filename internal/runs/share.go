@@ -114,7 +114,7 @@ func (x *exhibit) join(state *dashboard.State, kept []dashboard.Picture) []dashb
 		x.shared = next
 	}
 	theirs := x.shared.State
-	state.Phase, state.Step, state.Seconds = theirs.Phase, max(state.Step, theirs.Step), max(state.Seconds, theirs.Seconds)
+	state.Phase, state.Step = theirs.Phase, max(state.Step, theirs.Step)
 	state.Now, state.Ladder, state.Members, state.Troubles = theirs.Now, theirs.Ladder, theirs.Members, theirs.Troubles
 	if x.about.Data == nil && x.shared.Data != nil {
 		about := *x.about

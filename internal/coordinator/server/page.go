@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -38,7 +37,7 @@ func (p *pageHub) of(s *Server) (*dashboard.Hub, error) {
 		return nil, api.Errorf(api.Unavailable, "coordinator %s is shutting down", s.name)
 	}
 	if p.hub == nil {
-		p.hub = dashboard.NewHub(board{s, &specs{}})
+		p.hub = dashboard.NewHub(board{s, &specs{}}, evaluate.KeyFigures())
 	}
 	return p.hub, nil
 }
@@ -107,27 +106,18 @@ type board struct {
 type specs struct {
 	texts    map[string]string // by experiment
 	settings map[string]map[string]string
-	differ   []string // keys with different values in different experiments
 }
 
 // take parses new texts.
 func (s *specs) take(all []ledger.Experiment) {
-	changed := len(all) != len(s.texts)
 	texts, settings := make(map[string]string, len(all)), make(map[string]map[string]string, len(all))
 	for _, e := range all {
 		texts[e.Name], settings[e.Name] = string(e.Spec), s.settings[e.Name]
 		if settings[e.Name] == nil || s.texts[e.Name] != texts[e.Name] {
-			settings[e.Name], changed = report.SettingsMap(e.Spec), true
+			settings[e.Name] = report.SettingsMap(e.Spec)
 		}
 	}
-	if s.texts, s.settings = texts, settings; changed {
-		s.differ = report.DifferingSettings(slices.Collect(maps.Values(settings)))
-	}
-}
-
-// of returns those settings of an experiment that differ between experiments.
-func (s *specs) of(name string) map[string]string {
-	return report.PickSettings(s.settings[name], s.differ)
+	s.texts, s.settings = texts, settings
 }
 
 // asked calls the handler of an operation, for an experiment or without one, and returns its result.
@@ -155,7 +145,7 @@ func (b board) Runs(ctx context.Context) (out []dashboard.Run, err error) {
 	}
 	for _, e := range list.Items {
 		row := rowOf(e)
-		row.Details = &dashboard.Details{Why: e.Message, Loss: e.Loss, Settings: b.specs.of(e.Name), Note: dashboard.Note{Text: e.Note, Tags: e.Tags.List()}}
+		row.Details = &dashboard.Details{Why: e.Message, Summary: e.Summary, Settings: b.specs.settings[e.Name], Note: dashboard.Note{Text: e.Note, Tags: e.Tags.List()}}
 		for key, value := range e.Labels.Map() {
 			if key == api.SweepLabel {
 				row.Details.Sweep = value
@@ -170,7 +160,7 @@ func (b board) Runs(ctx context.Context) (out []dashboard.Run, err error) {
 }
 
 func rowOf(e api.Experiment) dashboard.Run {
-	return dashboard.Run{ID: e.Name, Name: e.Name, Phase: e.Phase, Step: int(e.Step), Steps: progress.KnownSteps(int(e.Steps)), Started: e.Created}
+	return dashboard.Run{ID: e.Name, Name: e.Name, Phase: e.ShownPhase(), Step: int(e.Step), Steps: progress.KnownSteps(int(e.Steps)), Started: e.Created}
 }
 
 // Watch implements [dashboard.Source].
@@ -214,6 +204,7 @@ func (w *boardWatch) Next(ctx context.Context) (u dashboard.Update, err error) {
 		return u, api.Errorf(api.NotFound, "no experiment %q", w.name)
 	}
 	if e.ID != w.id { // another experiment has the name by now
+		u.Replaced = w.watch != nil
 		w.id, w.spec, w.step, w.event, w.shown = e.ID, "", -1, 0, 0
 		w.watch = evaluate.NewWatch(nil, nil)
 	}
@@ -245,10 +236,7 @@ func (w *boardWatch) Next(ctx context.Context) (u dashboard.Update, err error) {
 		}
 	}
 	row := w.experiment(e)
-	state := dashboard.State{Run: rowOf(row), Message: row.Message, Seconds: max(0, time.Since(row.Created).Seconds())} // the clock may have been set back
-	if api.Final(row.Phase) {
-		state.Seconds = max(0, row.Changed.Sub(row.Created).Seconds())
-	}
+	state := dashboard.State{Run: rowOf(row), Message: row.Message}
 	if ladder, err := asked[api.Ladder](ctx, w.Server, (*call).getLadder, w.name); err == nil { // there is none before the first step
 		state.Ladder = &dashboard.Ladder{Step: int(ladder.Step)}
 		for _, rung := range ladder.Rungs {
@@ -259,8 +247,7 @@ func (w *boardWatch) Next(ctx context.Context) (u dashboard.Update, err error) {
 		}
 	}
 	if ev := row.Evaluation; ev != nil {
-		state.Verdict, state.NLL = ev.Sentences, ev.NLL
-		state.Phase = row.ShownPhase()
+		state.Verdict = ev.Sentences
 	}
 	state.Troubles = w.watch.Shown()
 	if state.Members, err = w.replicas(ctx, row); err != nil {

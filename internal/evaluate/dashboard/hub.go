@@ -7,8 +7,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"sync"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 )
 
 // MaxWatchers is the largest number of simultaneous viewers of a hub. Others are refused.
@@ -24,28 +27,33 @@ const (
 
 // Kinds of messages.
 const (
-	kindRun     = "run"     // a row of the list
-	kindGone    = "gone"    // a run is no longer in the list
-	kindAbout   = "about"   // what does not change
-	kindState   = "state"   // the state of a run
-	kindRecord  = "record"  // a record of its metrics
-	kindEvent   = "event"   // something that happened
-	kindPicture = "picture" // a picture of the model at a step
-	kindNotes   = "notes"   // this viewer may write notes
-	kindFault   = "fault"   // a run or the list is not available; with the text "": it is available again
+	kindFigures  = "figures"  // those that runs can have, in the order of display
+	kindReplaced = "replaced" // another run has the id of one that is followed
+	kindReport   = "report"   // the report of a run, before the server ends
+	kindLast     = "last"     // the server ends with this run
+	kindRun      = "run"      // a row of the list
+	kindGone     = "gone"     // a run is no longer in the list
+	kindAbout    = "about"    // what does not change
+	kindState    = "state"    // the state of a run
+	kindRecord   = "record"   // a record of its metrics
+	kindEvent    = "event"    // something that happened
+	kindPicture  = "picture"  // a picture of the model at a step
+	kindNotes    = "notes"    // this viewer may write notes
+	kindFault    = "fault"    // a run or the list is not available; with the text "": it is available again
 )
 
 // Hub sends the data of a source to all viewers. It is safe for concurrent use. Call Close at the end.
 type Hub struct {
-	source Source
-	ended  context.Context
-	end    context.CancelFunc
-	pumped chan struct{} // closed when the source is no longer asked
-	wake   chan struct{} // gets a value when the source must be asked at once
+	source  Source
+	figures []summary.Figure
+	ended   context.Context
+	end     context.CancelFunc
+	pumped  chan struct{} // closed when the source is no longer asked
+	wake    chan struct{} // gets a value when the source must be asked at once
 
 	mu       sync.Mutex
 	list     topic
-	rows     map[string][]byte // rows of the list, as they were last sent
+	rows     map[string]Run // rows of the list, as they were last sent
 	runs     map[string]*followed
 	news     chan struct{} // closed and replaced when there are new messages
 	watchers int
@@ -65,16 +73,24 @@ type followed struct {
 	state []byte    // that was sent last
 }
 
-// NewHub starts a hub for a source.
-func NewHub(source Source) *Hub {
-	h := &Hub{source: source, key: rand.Text(), pumped: make(chan struct{}), wake: make(chan struct{}, 1), rows: map[string][]byte{}, runs: map[string]*followed{}, news: make(chan struct{})}
+// NewHub starts a hub for a source. Of the summaries of its runs, the page shows the given figures.
+func NewHub(source Source, figures []summary.Figure) *Hub {
+	h := &Hub{source: source, figures: figures, key: rand.Text(), pumped: make(chan struct{}), wake: make(chan struct{}, 1), rows: map[string]Run{}, runs: map[string]*followed{}, news: make(chan struct{})}
+	h.list.put(kindFigures, "", frame(kindFigures, "", encode(figures)), true)
 	h.ended, h.end = context.WithCancel(context.Background())
 	go h.pump()
 	return h
 }
 
+// EndWith tells the viewers that the hub will be closed when a run has ended, so that those who show it stay connected in a hidden tab.
+func (h *Hub) EndWith(id string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.list.put(kindLast, "", frame(kindLast, "", encode(id)), true)
+}
+
 // closeTimeout is the time in which viewers can receive the last messages.
-const closeTimeout = 2 * time.Second
+const closeTimeout = 5 * time.Second
 
 // Close sends the final state of the runs to all viewers, and disconnects them.
 func (h *Hub) Close() {
@@ -191,9 +207,9 @@ func (h *Hub) tellList(runs []Run, err error) {
 	for _, r := range runs {
 		there[r.ID] = true
 		before, told := h.rows[r.ID]
-		if row := encode(r); !bytes.Equal(row, before) {
-			h.rows[r.ID] = row
-			h.list.put(kindRun, r.ID, frame(kindRun, r.ID, row), told) // a new run replaces nothing, which matters if a thousand appear at once
+		if !reflect.DeepEqual(r, before) { // quick where the details are shared
+			h.rows[r.ID] = r
+			h.list.put(kindRun, r.ID, frame(kindRun, r.ID, encode(formatRow(r, h.figures))), told) // a new run replaces nothing, which matters if a thousand appear at once
 		}
 	}
 	for id := range h.rows {
@@ -207,6 +223,11 @@ func (h *Hub) tellList(runs []Run, err error) {
 
 // tell adds the changes of a run to its topic.
 func (f *followed) tell(id string, u Update, err error) {
+	if u.Replaced {
+		f.forget(id)
+		f.about, f.state, f.trouble = nil, nil, ""
+		f.put(kindReplaced, id, frame(kindReplaced, id, nil), true)
+	}
 	f.fault(id, err)
 	if u.About != nil && u.About != f.about {
 		f.about = u.About

@@ -50,11 +50,23 @@ func TestLengthsOfTimeOnThePage(t *testing.T) {
 	}
 }
 
-// The numbers of a column of the table have the same decimals, whatever their sizes.
-func TestAColumnHasOneFormat(t *testing.T) {
-	got := script(t, `import { columnFormat } from "./dom.js";
-for (const c of [[0.0102, 0.002, -0.000229, undefined], [0.303, 10.24, 1.788], [2, 2000], [3e-9, 2e-7], [0.3, 0.31, 4e12], [-0.0001, 0.5, 0.6], []]) console.log(c.map(columnFormat(c)).join("|"));`)
-	if want := "0.0102|0.0020|−0.0002|–\n0.303|10.240|1.788\n2|2,000\n3.00e−9|2.00e−7\n0.300|0.310|4.00e+12\n0.000|0.500|0.600"; got != want {
+// A search finds a value however it is spelled, also as the start of a schedule, and no other value that begins with it.
+func TestTheSearchFindsSettings(t *testing.T) {
+	got := script(t, `import { matching } from "./rows.js";
+const row = (name, lr, steps, labels) => ({ name, phase: "finished", details: { labels, settings: { "optimizer.lr": lr, "train.steps": steps, "tempering.rungs": "6", "model.hidden": "[8, 8]", "sampler.kind": "mala" } } });
+const rows = [row("x", "{kind: cosine, start: 0.01, end: 0.0001}", "300"), row("y", "0.003", "3000", ["team=blue"]), row("z", "0.01", "30")];
+for (const search of ["lr=0.01", "lr=3e-3", "rungs=6", "train.steps=300", "steps = 30", "lr.end=1e-4", "lr=cosine", "hidden=[8, 8]", "hidden=8", "r=0.01", "team=blue", "mala z", "rungs"]) console.log(search, matching(rows, search).map((r) => r.name).join("") || "-");`)
+	want := "lr=0.01 xz\nlr=3e-3 y\nrungs=6 xyz\ntrain.steps=300 x\nsteps = 30 z\nlr.end=1e-4 x\nlr=cosine x\nhidden=[8, 8] xyz\nhidden=8 -\nr=0.01 -\nteam=blue y\nmala z z\nrungs -"
+	if got != want {
+		t.Errorf("%s\nwant\n%s", got, want)
+	}
+}
+
+func TestSettingsThatDifferLookDifferent(t *testing.T) {
+	got := script(t, `import { shortener, tidy } from "./values.js";
+const cosine = (start, steps) => tidy("{kind: cosine, start: " + start + ", end: 0.00017999999999999998, steps: " + steps + "}");
+for (const values of [[cosine(0.01, 300), cosine(0.02, 300), "0.01"], [cosine(0.01, 300), cosine(0.01, 400), undefined]]) console.log(values.map(shortener(values)).join("|"));`)
+	if want := "0.01 … 0.00018|0.02 … 0.00018|0.01\n0.01 … 0.00018, steps: 300|0.01 … 0.00018, steps: 400|–"; got != want {
 		t.Errorf("%s\nwant\n%s", got, want)
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"os"
 	"time"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 )
 
 // Source provides the runs for the page. Only one goroutine calls it, for any number of viewers.
@@ -26,6 +28,7 @@ type Watch interface {
 // Update has the changes of a run. Parts that are nil, and an About that is the same as before, have not changed. An Update must not be
 // modified afterwards.
 type Update struct {
+	Replaced bool // another run has the id now, so that all earlier updates are void
 	About    *About
 	State    *State
 	Records  [][]byte // lines of metrics.jsonl, each without its newline. A repeated step replaces the earlier record and all later ones
@@ -46,15 +49,11 @@ type Run struct {
 
 // Details has the columns of the table of runs other than name, phase and steps.
 type Details struct {
-	Why     string   `json:"why,omitempty"` // the reason for the phase: an error, why it ended early, what it waits for
-	Seconds float64  `json:"seconds,omitempty"`
-	NLL     *float64 `json:"nll,omitempty"` // mean −log p(x) of the test rows, in nats: at the end, otherwise the last measured value
-	MMD2    *float64 `json:"mmd2,omitempty"`
-	Loss    *float64 `json:"loss,omitempty"`
-	Chains  string   `json:"chains,omitempty"` // the kind of the verdict on the chains in words, such as "mixes"
-	Sweep   string   `json:"sweep,omitempty"`  // the sweep to which the run belongs
-	// Settings has the settings that differ between the runs of the list, by key.
-	Settings map[string]string `json:"settings,omitempty"`
+	Why   string `json:"why,omitempty"`   // the reason for the phase: an error, why it ended early, what it waits for
+	Sweep string `json:"sweep,omitempty"` // the sweep, or the inner folder, to which the run belongs
+	// Summary has all figures that the page shows of the run; nil for a job that is no training.
+	Summary  *summary.Run      `json:"summary,omitempty"`
+	Settings map[string]string `json:"settings,omitempty"` // all of them, by key
 	// Labels were set when the run was submitted, and cannot change. The page shows them as tags.
 	Labels []string `json:"labels,omitempty"`
 	Note
@@ -86,8 +85,6 @@ type State struct {
 	Run
 	Message string          `json:"message,omitempty"` // the reason for the phase
 	Verdict []string        `json:"verdict"`           // sentences: how good it is, and what is wrong
-	NLL     *float64        `json:"nll,omitempty"`     // mean −log p(x) of the test rows at the end, in nats; nil if it is not known
-	Seconds float64         `json:"seconds"`           // time of the training, over all starts
 	Now     json.RawMessage `json:"now,omitempty"`     // a record of the last step, if it is newer than the metrics
 	Ladder  *Ladder         `json:"ladder,omitempty"`
 	Members []Member        `json:"members,omitempty"`

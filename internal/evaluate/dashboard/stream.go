@@ -1,6 +1,8 @@
 package dashboard
 
 import (
+	"context"
+	"io"
 	"net/http"
 	"slices"
 	"time"
@@ -77,6 +79,9 @@ func (h *Hub) Stream(w http.ResponseWriter, r *http.Request, v Viewer) error {
 		}
 		switch {
 		case over:
+			if report := h.readReport(r.Context(), runs); report != "" {
+				_ = write(frame(kindReport, runs[0], encode(report)))
+			}
 			_ = write([]byte("event: end\ndata: null\n\n"))
 			return nil
 		case !sent && time.Since(life) >= signOfLife:
@@ -100,6 +105,27 @@ func (h *Hub) Stream(w http.ResponseWriter, r *http.Request, v Viewer) error {
 			return nil
 		}
 	}
+}
+
+// maxReport is the size of the largest report that a page keeps, in bytes.
+const maxReport = 32 << 20
+
+// readReport returns the report for a viewer of a single run, whose link to it ends with the server; "" if there is none.
+func (h *Hub) readReport(ctx context.Context, runs []string) string {
+	library, is := h.source.(Library)
+	if !is || len(runs) != 1 {
+		return ""
+	}
+	f, err := library.File(ctx, runs[0], "report.html")
+	if err != nil {
+		return ""
+	}
+	defer f.Close()
+	text, err := io.ReadAll(io.LimitReader(f, maxReport+1))
+	if err != nil || len(text) > maxReport {
+		return ""
+	}
+	return string(text)
 }
 
 // enter counts a viewer. leave must be called at the end.

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/internal/testing/browser"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
@@ -74,18 +75,25 @@ func (s *shelf) File(_ context.Context, _, name string) (*os.File, error) {
 	return os.Open(filepath.Join(s.files, filepath.Base(name)))
 }
 
+var figures = []summary.Figure{{Key: summary.NLLKey, Title: "test NLL", Unit: "nats", Format: "%.3f", OfDensity: true}, {Key: summary.SecondsKey, Title: "seconds", Format: "%.0f"}}
+
+// judged returns the summary of a run with a likelihood on some data.
+func judged(nll float64, data string) *summary.Run {
+	return summary.New(summary.Source{Seconds: 7, Checksum: data, Result: &summary.Result{Figures: map[string]float64{summary.NLLKey: nll}}})
+}
+
 // shelfOf has so many runs; the last tenth is a sweep, and every hundredth has failed.
 func shelfOf(n int) *shelf {
 	s := &shelf{Source: begun("one")}
 	for i := range n {
 		nll := 1 + float64((i*37)%n)/float64(n)
-		d := &dashboard.Details{NLL: &nll, Seconds: float64(i), Settings: map[string]string{"optimizer.lr": []string{"0.001", "0.01", "0.1"}[i%3], "seed": fmt.Sprint(i)}}
+		d := &dashboard.Details{Summary: judged(nll, "moons"), Settings: map[string]string{"optimizer.lr": []string{"0.001", "0.01", "0.1"}[i%3], "seed": fmt.Sprint(i)}}
 		row := dashboard.Run{ID: fmt.Sprintf("r%d", i), Name: fmt.Sprintf("run %d", i), Phase: "finished", Step: 100, Steps: 100, Started: time.Date(2026, 1, 1, 0, i, 0, 0, time.UTC), Details: d}
 		if i >= n-n/10 {
 			d.Sweep = "rates"
 		}
 		if i%100 == 5 {
-			row.Phase, d.Why, d.NLL = "failed", "step 7: loss is NaN", nil
+			row.Phase, d.Why, d.Summary = "failed", "step 7: loss is NaN", nil
 		}
 		s.rows = append(s.rows, row)
 	}
@@ -109,7 +117,7 @@ func TestTheTableOfRuns(t *testing.T) {
 
 	// A sweep is one row, with the best value; all others are there, the newest first, and the best of all is marked.
 	page.Until(counted + ` === "200 runs"`)
-	page.Until(tableRows + `[0].textContent.startsWith("rates20 runs") && /best 1\.0/.test(` + tableRows + `[0].textContent)`)
+	page.Until(tableRows + `[0].textContent.startsWith("rates20 runs") && /best run 1\.0/.test(` + tableRows + `[0].textContent)`)
 	page.Until(tableRows + `[1].querySelector("a").textContent === "run 179"`)
 
 	// It is searched, sorted and grouped, and the address says how.
@@ -138,7 +146,7 @@ func TestTheTableOfRuns(t *testing.T) {
 	page.Until(`new URLSearchParams(location.hash.slice(1)).getAll("run").length === 2 && document.querySelector("h2").textContent === "2 runs"`)
 	page.Until(`document.querySelector(".results").textContent === "Loading."`)
 	close(s.known)
-	page.Until(`/^Settings that differ, and results.*seed/.test(document.querySelector(".results").textContent)`)
+	page.Until(`/^Results, and settings that differ.*seed/.test(document.querySelector(".results").textContent)`)
 	if problems := page.Problems(); len(problems) > 0 {
 		t.Errorf("in the console: %q", problems)
 	}

@@ -1,9 +1,7 @@
 package report
 
 import (
-	"maps"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
@@ -39,34 +37,6 @@ func SettingsMap(text []byte) map[string]string {
 		out[s.Key] = s.Value
 	}
 	return out
-}
-
-// PickSettings returns the settings with the given keys; missing ones are left out.
-func PickSettings(settings map[string]string, keys []string) map[string]string {
-	out := make(map[string]string, len(keys))
-	for _, key := range keys {
-		if value, has := settings[key]; has {
-			out[key] = value
-		}
-	}
-	return out
-}
-
-// DifferingSettings returns the keys whose values differ between experiments, except for their names. Keys that some versions did not write
-// are ignored.
-func DifferingSettings(all []map[string]string) []string {
-	first, differ := map[string]string{}, map[string]bool{}
-	for _, settings := range all {
-		for key, value := range settings {
-			if before, has := first[key]; !has {
-				first[key] = value
-			} else if before != value {
-				differ[key] = true
-			}
-		}
-	}
-	delete(differ, "name")
-	return slices.Sorted(maps.Keys(differ))
 }
 
 // SettingsOf returns the settings of a resolved experiment whose relative paths start at dir; none if it cannot be read.

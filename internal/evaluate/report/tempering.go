@@ -143,6 +143,9 @@ func ladderSection(ev *evaluate.Evaluation, dir string) (section plots.Section, 
 			return err
 		}
 		section, err = temperingSection(t, training)
+		for i, f := range section.Figures { // A run's folder has no files of these.
+			section.Figures[i].Title = strings.TrimSuffix(f.Title, ".png")
+		}
 		return err
 	})
 	return section, err

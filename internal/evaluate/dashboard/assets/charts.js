@@ -2,7 +2,7 @@
 //   key (by which the address knows it), title, unit, hint() (what will appear where there is nothing yet), range (of the y axis),
 //   span() (first and last step of the runs: charts next to each other then have one scale)
 //   curves(): [{ name, color, x, y }] at each update; faintly: false where only the mean of a noisy one is drawn
-// The address has what a person has chosen: the steps that are zoomed to, for all charts, and the axis and the smoothing of each.
+// The address has what a person has chosen: the steps that are zoomed to, for all charts, and the axis, the smoothing and the hidden curves of each.
 import * as address from "./address.js";
 import { el, number, swatch } from "./dom.js";
 import { smoothed, smoothings } from "./curves.js";
@@ -23,7 +23,6 @@ function zoomed() {
 export class Chart {
   constructor(options) {
     this.options = options;
-    this.hidden = new Set();
     this.legend = el("ul", { class: "legend" });
     this.scale = el("button", { type: "button", class: "small", title: "Switch between a linear and a logarithmic axis", onclick: () => this.choose("log", !this.log) }, "log");
     this.whole = el("button", { type: "button", class: "small", hidden: true, onclick: () => this.zoom(null) }, "all steps");
@@ -83,7 +82,8 @@ export class Chart {
       return;
     }
     this.data = joined(this.curves);
-    const shape = this.curves.map((c) => c.name).join("\n") + this.log + this.across;
+    this.hidden = new Set(address.all("hide"));
+    const shape = this.curves.map((c) => c.name + this.hides(c)).join("\n") + this.log + this.across;
     if (!this.chart || shape !== this.shape) {
       this.shape = shape;
       this.build();
@@ -98,9 +98,7 @@ export class Chart {
   // across is the name of the horizontal axis.
   get across() { return this.options.x?.() === "seconds" ? "seconds" : "step"; }
 
-  hides(curve) { return this.hidden.has(curve.of ?? curve.name); }
-
-  rebuild() { this.shape = null; this.update(); }
+  hides(curve) { return this.hidden.has(`${this.options.key}:${curve.of ?? curve.name}`); }
 
   build() {
     this.chart?.destroy();
@@ -134,15 +132,15 @@ export class Chart {
   names() {
     this.figures = [];
     if (this.options.quiet) return; // too many to be read
-    const shown = this.curves.filter((c) => !c.faint);
+    const shown = this.curves.filter((c) => !c.faint), focused = [...this.legend.querySelectorAll("button")].indexOf(document.activeElement);
     this.legend.replaceChildren(...shown.map((c) => {
       const value = el("span", { class: "value" }), alone = shown.length === 1; // the title says what it is
       this.figures.push([this.curves.indexOf(c), value]);
-      return el("li", {}, el("button", { type: "button", "aria-pressed": String(!this.hidden.has(c.name)), title: "Show or hide", "aria-label": alone ? `${c.name}: show or hide` : undefined, onclick: () => {
-        this.hidden.has(c.name) ? this.hidden.delete(c.name) : this.hidden.add(c.name);
-        this.rebuild();
+      return el("li", {}, el("button", { type: "button", "aria-pressed": String(!this.hides(c)), title: "Show or hide", "aria-label": alone ? `${c.name}: show or hide` : undefined, onclick: () => {
+        address.toggle("hide", `${this.options.key}:${c.name}`, !this.hides(c));
       } }, swatch(c.color), alone ? "" : `${c.name} `, value));
     }));
+    this.legend.querySelectorAll("button")[focused]?.focus();
   }
 
   // values shows those under the cursor, else the last.

@@ -5,7 +5,7 @@ import { menu } from "./menu.js";
 
 const most = 6;   // settings that are shown unless the user chooses
 const needed = 2; // of these, the ones that are left out last
-const spare = ["step", "started", "loss", "seconds", "mmd2", "chains"]; // figures that can be left out, in this order
+const spare = ["started", "validation_mmd2", "step", "loss", "seconds", "mmd2", "chains"]; // figures that can be left out, in this order
 
 export class Columns {
   constructor() {
@@ -22,7 +22,7 @@ export class Columns {
     const look = [room, sorted, ...all.map((c) => c.key)].join("\n");
     if (look !== this.look) this.out.clear();
     [this.look, this.sorted] = [look, sorted];
-    this.shown = this.all.filter((c) => (chosen.length ? chosen.includes(c.key) : c.key === sorted || !this.out.has(c.key) && (!c.setting || settings.includes(c))));
+    this.shown = this.all.filter((c) => (chosen.length ? chosen.includes(c.key) : c.key === sorted || !this.out.has(c.key) && !c.extra && (!c.setting || settings.includes(c))));
     return all.filter((c) => !this.all.includes(c) || this.shown.includes(c));
   }
 

@@ -44,9 +44,6 @@ export function smoothed(curve, share) {
   return [...each, { ...curve, y: mean }];
 }
 
-// recent is the mean over the last steps, which the curve of a noisy key ends with.
-export const recent = (run, key) => smoothed(one(run, key), smoothings[1][1]).at(-1).y.at(-1);
-
 // span has the first and the last step, or second, of some runs.
 export function span(runs, x = "step") {
   const ends = runs.map((r) => r.all).filter((all) => all.length > 0);

@@ -46,16 +46,6 @@ export function number(v) {
   return minus(v.toFixed(a >= 100 ? 1 : a >= 10 ? 2 : 3));
 }
 
-// columnFormat returns a function that writes all numbers of a column alike, with the decimals that its median needs. One run that has
-// diverged does not change them: only its own number gets an exponent. The property "look" is the same for functions that write alike.
-export function columnFormat(values) {
-  const all = values.filter(Number.isFinite), sizes = all.map(Math.abs).filter((a) => a > 0).sort((a, b) => a - b), median = sizes[(sizes.length - 1) >> 1] ?? 0;
-  const decimals = all.every(Number.isInteger) || median >= 1000 ? 0 : median >= 100 ? 1 : median >= 10 ? 2 : Math.max(3, 1 - Math.floor(Math.log10(median)));
-  const exponents = decimals > 6 || decimals === 0 && median >= 1e9, fixed = new Intl.NumberFormat("en", { minimumFractionDigits: exponents ? 0 : decimals, maximumFractionDigits: exponents ? 0 : decimals, signDisplay: "negative" });
-  const write = (v) => (!Number.isFinite(v) ? "–" : minus(exponents || Math.abs(v) >= 1e9 ? v.toExponential(2) : fixed.format(v)));
-  return Object.assign(write, { look: exponents ? "e" : decimals });
-}
-
 export const percent = (v) => (v === undefined || v === null ? "–" : `${(100 * v).toFixed(v > 0 && v < 0.095 ? 1 : 0)} %`);
 
 // duration writes seconds as people say them.

@@ -10,7 +10,7 @@ import { RunView } from "./run.js";
 
 const narrow = matchMedia("(max-width: 760px)"); // as in style.css
 const store = new Store(), main = document.getElementById("main"), connection = document.getElementById("connection"), side = document.getElementById("list");
-let view, viewed, hangUp = () => {}, due = 0; // viewed: the runs of the view
+let view, viewed, hangUp = () => {}, due = 0, asleep = false; // viewed: the runs of the view; asleep: a hidden tab has hung up
 
 const chosen = () => address.all("run");
 const list = new RunList(store, address.go);
@@ -33,11 +33,13 @@ const wanted = () => JSON.stringify([access.headers(), chosen()]);
 // begin connects for what the address says.
 function begin() {
   hangUp();
+  asleep = false;
   const ids = chosen();
   asked = wanted();
   hangUp = connect({ runs: ids, status, on: (kind, run, value) => {
     if (kind === "begin") store.begin(ids);
     else if (kind !== "drawn") store.take(kind, run, value);
+    if (kind === "replaced") view = null;
     if (kind === "drawn") guess(ids);
     later();
   } });
@@ -50,8 +52,11 @@ function status(word, text, person) {
   connection.className = word;
   connection.textContent = text;
   if (person) connection.append(` · ${person} `, el("button", { type: "button", class: "small", onclick: signOut }, "Sign out"));
+  if (word === "ended") { store.ended = true; later(); }
   if (word !== "refused") return;
   view = null;
+  store.forget();
+  document.body.classList.remove("whole"); // which would hide the reason
   if (access.onCluster()) askToken(text);
   else replace(main, el("p", { class: "empty" }, capital(text)));
 }
@@ -80,7 +85,9 @@ function draw() {
     return;
   }
   if (!ids.every((id) => store.runs.has(id))) {
-    if (!main.hasChildNodes()) main.append(el("p", { class: "empty" }, "The run appears here as soon as the program that shows it answers."));
+    if (store.ended) view = null;
+    const text = store.ended ? "The program has ended. Use coordinator ui to see other runs." : "The run appears here as soon as the program that shows it answers.";
+    if (store.ended || !main.hasChildNodes()) replace(main, el("p", { class: "empty" }, text));
     return;
   }
   if (!view || viewed !== ids.join("\n")) {
@@ -90,6 +97,20 @@ function draw() {
   }
   view.update();
   document.title = ids.length === 1 ? `${store.runs.get(ids[0]).fullName} – Kelvin` : `${ids.length} runs – Kelvin`;
+}
+
+// endsUnseen says whether the server ends with a training that this page shows, so that a hidden tab must listen for the result. Others hang up:
+// a browser has few connections for each server.
+function endsUnseen() {
+  const ids = chosen();
+  return store.listed === 0 || store.last !== "" && (ids.length === 0 || ids.includes(store.last)); // before the first message it is not known
+}
+
+function changeVisibility() {
+  if (document.hidden && !endsUnseen()) {
+    hangUp();
+    asleep = true;
+  } else if (!document.hidden && connection.className !== "refused" && (asleep || connection.className !== "live")) begin();
 }
 
 async function signOut() {
@@ -126,12 +147,16 @@ function askToken(text) {
 }
 
 address.onChange(later);
+document.querySelector(".skip").addEventListener("click", (e) => { // following the link would replace the view in the address
+  e.preventDefault();
+  (document.body.classList.contains("whole") ? list.search : main).focus();
+});
 for (const id of ["home", "table"]) document.getElementById(id).addEventListener("click", (e) => { e.preventDefault(); address.go([]); });
 addEventListener("hashchange", () => { access.takeKey(); if (asked === wanted()) later(); else begin(); });
 addEventListener("storage", () => { if (asked !== wanted()) { view = null; begin(); } }); // another tab has the link of a program that was started again
 for (const use of ["pointerdown", "keydown", "wheel"]) addEventListener(use, () => { guessed = undefined; }, { passive: true });
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => { view = null; later(); });
-document.addEventListener("visibilitychange", () => { if (document.hidden) hangUp(); else if (connection.className !== "refused") begin(); });
+document.addEventListener("visibilitychange", changeVisibility);
 if (narrow.matches) side.open = false;
 access.takeKey();
 begin();

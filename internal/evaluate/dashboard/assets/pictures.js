@@ -1,18 +1,24 @@
 // The model as it changes: its landscape, and the samples of the target rung next to the data.
+import * as address from "./address.js";
 import { el, number } from "./dom.js";
 import { heat, theme } from "./colors.js";
 import { bytesOf, drawImages, drawSheet, drawSites, drawPairs } from "./samples.js";
 
+// Layers of the landscape, with their names and whether they are shown unless the address says otherwise.
+const layers = { energy: ["energy, not density", false], chains: ["chains", true], data: ["data", false] };
+
+const isShown = (key) => (layers[key][1] ? !address.all("hide").includes(key) : address.all("show").includes(key));
+
 export class Pictures {
   constructor() {
     this.at = null; // step that is shown; null: the newest
-    this.show = { energy: false, points: true, data: false };
-    this.slider = el("input", { type: "range", min: "0", "aria-label": "Step of the picture", oninput: () => this.seek(+this.slider.value) });
+    this.show = {}; // the layers, as they are drawn
+    this.slider = el("input", { type: "range", min: "0", "aria-label": "Step of the picture", oninput: () => this.seek(+this.slider.value), onchange: () => this.keepStep() });
     this.play = el("button", { type: "button", class: "small", onclick: () => this.run_() }, "play");
     this.step = el("output", { class: "note" });
     this.film = el("div", { class: "film" }, this.play, this.slider);
-    const toggle = (key, text) => el("label", {}, el("input", { type: "checkbox", checked: this.show[key], onchange: (e) => { this.show[key] = e.target.checked; this.draw(); } }), text);
-    this.toggles = el("div", { class: "toggles" }, toggle("energy", "energy, not density"), toggle("points", "chains"), toggle("data", "data"));
+    this.boxes = Object.entries(layers).map(([key, [, usual]]) => el("input", { type: "checkbox", name: key, onchange: (e) => address.toggle(usual ? "hide" : "show", key, e.target.checked !== usual) }));
+    this.toggles = el("div", { class: "toggles" }, this.boxes.map((box) => el("label", {}, box, layers[box.name][0])));
     this.canvas = el("canvas", { class: "landscape", role: "img", tabindex: "0", onpointermove: (e) => this.read(e), onpointerleave: () => this.caption() });
     this.text = el("p", { class: "note" });
     this.landscape = el("section", { class: "card tall" }, el("div", { class: "head" }, (this.title = el("h3", {}, "Landscape")), this.step), this.toggles, this.canvas, this.text);
@@ -25,12 +31,14 @@ export class Pictures {
 
   update(run) {
     this.run = run;
-    const all = run.pictures;
+    const all = run.pictures, asked = address.get("picture"), toggled = this.boxes.some((box) => this.show[box.name] !== isShown(box.name));
+    for (const box of this.boxes) box.checked = this.show[box.name] = isShown(box.name);
+    if (asked !== this.asked) [this.asked, this.at] = [asked, /^\d+$/.test(asked) ? +asked : null];
     this.film.hidden = all.length < 2;
     this.slider.max = String(all.length - 1);
     const i = this.at === null ? all.length - 1 : Math.max(0, all.findLastIndex((p) => p.step <= this.at));
     this.slider.value = String(i);
-    if (all[i] !== this.picture || run.about !== this.about) {
+    if (toggled || all[i] !== this.picture || run.about !== this.about) {
       this.picture = all[i];
       this.about = run.about;
       this.draw();
@@ -43,15 +51,19 @@ export class Pictures {
     this.update(this.run);
   }
 
+  // keepStep writes the step into the address. Browsers limit how often that may be done, so it waits until the pictures stand still.
+  keepStep() { address.set({ picture: this.at }); }
+
   // run_ shows all pictures in their order.
   run_() {
     clearInterval(this.film_);
-    if (this.play.textContent === "pause") { this.play.textContent = "play"; return; }
+    if (this.play.textContent === "pause") { this.play.textContent = "play"; this.keepStep(); return; }
     let i = +this.slider.value >= +this.slider.max ? 0 : +this.slider.value;
     this.play.textContent = "pause";
     this.film_ = setInterval(() => {
+      if (!this.film.isConnected) { clearInterval(this.film_); return; } // other runs are shown now
       this.seek(i);
-      if (i++ >= this.run.pictures.length - 1) { clearInterval(this.film_); this.play.textContent = "play"; }
+      if (i++ >= this.run.pictures.length - 1) { clearInterval(this.film_); this.play.textContent = "play"; this.keepStep(); }
     }, 160);
   }
 
@@ -111,7 +123,7 @@ export class Pictures {
     const data = l.data ?? this.run.about?.data?.rows;
     this.toggles.lastChild.hidden = !data;
     if (this.show.data) dots(data, "rgb(106 176 243 / 75%)");
-    if (this.show.points) dots(l.points ?? p.samples?.rows, "rgb(255 255 255 / 70%)");
+    if (this.show.chains) dots(l.points ?? p.samples?.rows, "rgb(255 255 255 / 70%)");
     this.title.textContent = l.x_label ? "A slice of the landscape, through the mean of the data" : "Landscape";
     this.canvas.setAttribute("aria-label", `The model's ${this.show.energy ? "energy" : "density"} at step ${p.step}, over x from ${number(l.x[0])} to ${number(l.x[1])} and y from ${number(l.y[0])} to ${number(l.y[1])}.`);
     this.canvas.dataset.scheme = c.paper;

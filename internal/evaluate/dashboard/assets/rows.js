@@ -1,4 +1,6 @@
-// What the table of runs shows, without any element: which runs match, in which order, in which groups, and which of them is the best.
+// What the table of runs shows, without any element: which runs match, in which order, and in which groups.
+import { judging, present, summaryOf, titleOf, valueOf } from "./results.js";
+import { hasSetting, shortener } from "./values.js";
 
 const collator = new Intl.Collator("en", { numeric: true, sensitivity: "base" });
 
@@ -16,20 +18,25 @@ export function fullName(row) {
 // phaseName is a run's state in words.
 export const phaseName = (phase) => (phase === "stopped" ? "stopped early" : phase);
 
-// Columns that every table can have. A setting's column is "s:" and its key.
-export const fixed = [
-  { key: "name", title: "run", of: (r) => r.name },
-  { key: "phase", title: "state", of: (r) => phaseName(r.phase) },
-  { key: "nll", title: "test NLL", unit: "nats", of: (r) => details(r).nll, least: true },
-  { key: "chains", title: "verdict", of: (r) => details(r).chains },
-  { key: "mmd2", title: "MMD²", of: (r) => details(r).mmd2, least: true },
-  { key: "loss", title: "loss", of: (r) => details(r).loss },
-  { key: "step", title: "steps", of: (r) => r.step },
-  { key: "seconds", title: "time", of: (r) => details(r).seconds },
-  { key: "started", title: "began", of: (r) => r.started },
-];
+export const byName = { key: "name", title: "run", of: (r) => r.name };
 
-const setting = (key) => ({ key: `s:${key}`, title: key, setting: key, of: (r) => details(r).settings?.[key] });
+// columnsOf are the columns that some rows have, without their settings. Those that are "first" stand before the settings, and those that are "extra"
+// are shown only on request.
+export function columnsOf(figures, rows) {
+  const results = present(figures, rows).map((f) => ({ key: f.key, title: titleOf(f), unit: f.key === "seconds" ? "" : f.unit, figure: true, of: (r) => valueOf(r, f.key),
+    first: judging.includes(f.key) && f.key.endsWith("nll"), extra: ![...judging, "loss", "seconds"].includes(f.key) }));
+  const others = [{ key: "chains", title: "verdict", first: true, of: (r) => summaryOf(r).verdict }, { key: "step", title: "steps", of: (r) => r.step }, { key: "started", title: "began", of: (r) => r.started }];
+  return [byName, { key: "phase", title: "state", of: (r) => phaseName(r.phase) }, ...results, ...others.filter((c) => rows.some((r) => c.of(r) !== undefined))];
+}
+
+// setting is the column of a setting, whose key is "s:" and that of the setting.
+function setting(key, rows) {
+  const of = (r) => details(r).settings?.[key];
+  return { key: `s:${key}`, title: key, setting: key, of, write: shortener(rows.map(of)) };
+}
+
+// saysNothing says whether a setting can differ between rows without making them differ: their names, and paths to the same data.
+export const saysNothing = (key, rows) => key === "name" || key === "data.path" && rows.every((r) => summaryOf(r).data && summaryOf(r).data === summaryOf(rows[0]).data);
 
 // Sections of an experiment that say how a run was measured, or follow from others: they are shown after what makes the model.
 const lesser = /^(evaluate|backend|buffer|averaging|train\.(log_every|cut_every|frames))/;
@@ -37,8 +44,12 @@ const lesser = /^(evaluate|backend|buffer|averaging|train\.(log_every|cut_every|
 // settingColumns are those of the settings in which runs differ, those that say most about the runs first. Of settings that change together, such as
 // a number of chains and the size of a buffer that follows it, the first one represents all.
 export function settingColumns(rows) {
-  const keys = new Set(rows.flatMap((r) => Object.keys(details(r).settings ?? {}))), seen = new Set(), out = [];
+  const first = new Map(), keys = new Set(), seen = new Set(), out = [];
+  for (const { settings } of rows.map(details)) {
+    for (const key in settings) if (!first.has(key)) first.set(key, settings[key]); else if (first.get(key) !== settings[key]) keys.add(key);
+  }
   for (const key of keys) {
+    if (saysNothing(key, rows)) continue;
     const counts = new Map(), names = new Map();
     const pattern = rows.map((r) => {
       const value = details(r).settings?.[key];
@@ -46,12 +57,11 @@ export function settingColumns(rows) {
       if (!names.has(value)) names.set(value, names.size);
       return names.get(value);
     }).join();
-    if (counts.size < 2) continue;
     const n = [...counts.values()];
     out.push({ key, pattern, weight: n.reduce((a, b) => a + b, 0) - Math.max(...n) }); // runs without the usual value
   }
   out.sort((a, b) => lesser.test(a.key) - lesser.test(b.key) || b.weight - a.weight || collator.compare(a.key, b.key));
-  return out.filter((c) => !seen.has(c.pattern) && seen.add(c.pattern)).map((c) => setting(c.key));
+  return out.filter((c) => !seen.has(c.pattern) && seen.add(c.pattern)).map((c) => setting(c.key, rows));
 }
 
 const texts = new WeakMap(); // of the rows, for searching
@@ -59,15 +69,22 @@ const texts = new WeakMap(); // of the rows, for searching
 function textOf(row) {
   if (!texts.has(row)) {
     const d = details(row);
-    texts.set(row, [fullName(row), phaseName(row.phase), d.sweep, d.why, d.note, ...tagsOf(row), ...Object.entries(d.settings ?? {}).map(([k, v]) => `${k}=${v}`)].join("\n").toLowerCase());
+    texts.set(row, [fullName(row), phaseName(row.phase), d.sweep, d.why, d.note, summaryOf(row).verdict, ...tagsOf(row)].join("\n").toLowerCase());
   }
   return texts.get(row);
 }
 
-// matching are the rows that have every word of a search somewhere: in the name, the state, a tag, the note, or as optimizer.lr=0.01.
+// hasWord says whether a row has a word of a search: a part of its name, state, tags or note, a setting such as lr=0.01, or a value such as mala.
+function hasWord(row, word) {
+  const settings = details(row).settings ?? {}, [, key, value] = /^([^=]+)=(.*)$/.exec(word) ?? [];
+  if (key) return hasSetting(settings, key, value) || textOf(row).split(/[\s/,;]+/).includes(word);
+  return textOf(row).includes(word) || /^[a-z]/.test(word) && Object.values(settings).includes(word);
+}
+
+// matching are the rows that have every word of a search.
 export function matching(rows, search) {
-  const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-  return words.length === 0 ? rows : rows.filter((r) => { const text = textOf(r); return words.every((w) => text.includes(w)); });
+  const words = search.toLowerCase().replace(/\s*=\s*/g, "=").match(/(\[[^\]]*\]|\S)+/g) ?? [];
+  return rows.filter((row) => words.every((word) => hasWord(row, word)));
 }
 
 const numberOf = (v) => (typeof v === "number" ? v : typeof v === "string" && v.trim() !== "" ? Number(v) : NaN);
@@ -108,21 +125,6 @@ export function grouped(rows, by) {
     }
   }
   return out;
-}
-
-// sameData is equal for runs whose likelihoods can be compared: it has their settings of the data.
-const sameData = (row) => Object.entries(details(row).settings ?? {}).filter(([k]) => k.startsWith("data.")).map(([k, v]) => `${k}=${v}`).join("\n");
-
-// best has the ids of the runs with the least value of a column, one for each kind of data that several runs share.
-export function best(rows, column) {
-  const least = new Map();
-  for (const row of rows) {
-    const value = column.of(row), kind = sameData(row);
-    if (value === undefined || value === null) continue;
-    const now = least.get(kind) ?? { value: Infinity, n: 0 };
-    least.set(kind, value < now.value ? { value, id: row.id, n: now.n + 1 } : { ...now, n: now.n + 1 });
-  }
-  return new Set([...least.values()].filter((l) => l.n > 1).map((l) => l.id));
 }
 
 // phases counts the states of a group's runs: "28 finished, 2 failed".

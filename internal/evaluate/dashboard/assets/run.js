@@ -53,9 +53,10 @@ export class RunView {
       return;
     }
     const going = tables.running(s), share = s.steps ? Math.min(1, s.step / s.steps) : 0;
-    const report = run.about?.files?.find((f) => f.name === "report.html");
+    const report = run.about?.files?.some((f) => f.name === "report.html"), folder = run.store.ended && run.about?.folder;
     replace(p.title, el("h2", {}, run.fullName), el("span", { class: `phase ${/^[a-z]+$/.test(s.phase) ? s.phase : ""}` }, phaseName(s.phase)),
-      going ? el("progress", { max: "1", value: String(share), "aria-label": "Share of the steps that are done" }) : "", report ? el("a", { href: tables.fileLink(run.id, report.name), target: "_blank" }, "report") : "");
+      going ? el("progress", { max: "1", value: String(share), "aria-label": "Share of the steps that are done" }) : "", report ? tables.linkTo(run, "report.html", "report") : "",
+      folder ? el("span", { class: "note" }, "See it again: ", el("code", {}, `coordinator ui ${/^[\w./-]+$/.test(folder) ? folder : JSON.stringify(folder)}`)) : "");
     const message = /^for /.test(s.message) ? `${phaseName(s.phase)} ${s.message}` : s.message; // waiting for replicas
     const verdict = s.verdict?.length ? s.verdict : [message || (going ? (run.records.length ? "The verdict on the model comes with its last step." : "The curves appear with the first steps.") : "")];
     p.verdict.classList.toggle("bad", s.phase === "failed");
@@ -75,7 +76,7 @@ export class RunView {
       this.known.add(key);
       const about = column(key), chart = this.charts.get(about.group);
       if (chart) chart.keys.push(key); // of one panel
-      else if (key !== "generalisation_gap" || !measured(run).includes("test_nll")) this.add(key, about);
+      else this.add(key, about);
     }
     this.levels.rest.element.hidden = !this.grids.rest.hasChildNodes();
     for (const { chart, level } of this.charts.values()) if (level === "model" || this.levels[level].element.open) chart.update();
@@ -83,18 +84,11 @@ export class RunView {
 
   add(key, about) {
     const keys = [key], c = theme(), list = Array.isArray(this.run().last(key));
-    const curves = key === "test_nll" ? () => this.likelihoods(c) : list ? () => several(this.run(), key, about.by)
-      : () => keys.map((k, i) => one(this.run(), k, column(k).name || column(k).title, colorOf(column(k).name, i + (key === "loss" ? 0 : 3), c)));
+    const curves = list ? () => several(this.run(), key, about.by)
+      : () => keys.map((k, i) => ({ ...one(this.run(), k, column(k).name || column(k).title, colorOf(column(k).name, i + (key === "loss" ? 0 : 3), c)), faintly: key !== "test_nll" }));
     const chart = new Chart({ key, title: about.group, unit: about.unit, range: about.range, span: () => span([this.run()]), curves });
     this.charts.set(about.group, { chart, keys, level: about.level });
     this.grids[about.level].append(chart.element);
-  }
-
-  // likelihoods are those of test and training rows. Where the curves part, the model overfits.
-  likelihoods(c) {
-    let gap; // between the two, which is measured at other steps
-    const [x, y] = this.run().points((r) => { gap = r.generalisation_gap ?? gap; return r.test_nll === undefined || gap === undefined ? undefined : r.test_nll - gap; });
-    return [{ name: "training rows", color: c.series[7], x, y }, one(this.run(), "test_nll", "held-out rows", c.series[2])].map((curve) => ({ ...curve, faintly: false }));
   }
 
   // sampling says in one line whether the chains work well.

@@ -1,9 +1,9 @@
 // The table of runs. It is the whole page if no run is chosen, and otherwise a narrow list next to the chosen ones.
 import * as address from "./address.js";
 import { Columns } from "./columns.js";
-import { el, columnFormat, number, duration, began, clock } from "./dom.js";
+import { el, number, duration, began, clock } from "./dom.js";
+import * as results from "./results.js";
 import * as rows from "./rows.js";
-import { shortValue } from "./tables.js";
 
 const around = 15; // rows that the table has above and below the visible ones: of thousands, only these are laid out
 
@@ -38,26 +38,23 @@ export class RunList {
     if (look === this.look) return;
     [this.look, this.whole, this.chosen] = [look, whole, chosen];
     const all = [...this.store.rows.values()], found = rows.matching(all, address.get("search") ?? "");
-    const settings = rows.settingColumns(found), fixed = rows.fixed.filter((c) => c.key === "name" || c.key === "phase" || found.some((r) => c.of(r) !== undefined));
+    const settings = rows.settingColumns(found), known = this.store.figures, fixed = rows.columnsOf(known, found);
     this.brief = room < 700; // the state is under the name
     this.element.classList.toggle("brief", this.brief);
-    const [name, phase, ...figures] = fixed, results = figures.filter((c) => c.key === "nll" || c.key === "chains");
-    const [key, down] = this.order(), every = [name, ...(this.brief ? [] : [phase]), ...results, ...settings, ...figures.filter((c) => !results.includes(c))];
+    const [name, phase, ...figures] = fixed;
+    const [key, down] = this.order(), every = [name, ...(this.brief ? [] : [phase]), ...figures.filter((c) => c.first), ...settings, ...figures.filter((c) => !c.first)];
+    this.every = every;
     this.columns = whole ? this.picked.of(every, key, room) : [name];
-    this.formats = new Map(figures.map((c) => [c.key, columnFormat(found.map(c.of))]));
-    const formatted = [...this.formats.values()].map((f) => f.look).join();
-    if (formatted !== this.formatted) this.made.clear(); // their numbers look different now
-    this.formatted = formatted;
     const column = [...fixed, ...settings].find((c) => c.key === key);
-    const ordered = column ? rows.sorted(found, column, down) : this.store.order.map((id) => this.store.rows.get(id)).filter((r) => found.includes(r));
-    const least = fixed.filter((c) => c.least), marksOf = (of) => new Map(least.map((c) => [c.key, rows.best(of, c)]));
+    const shown = new Set(found), ordered = column ? rows.sorted(found, column, down) : this.store.order.map((id) => this.store.rows.get(id)).filter((r) => shown.has(r));
     this.heads(key, down);
     this.groups(settings);
-    const bestOfAll = marksOf(found);
+    const bestOfAll = results.stars(known, found);
     this.items = rows.grouped(ordered, address.get("group")).flatMap((item) => {
       if (!item.group) return [{ ...item, best: bestOfAll }];
-      const best = marksOf(item.rows); // a group has a best one of its own
-      if (!key) item.rows = rows.sorted(item.rows, least.find((c) => item.rows.some((r) => c.of(r) !== undefined)) ?? rows.fixed[0], false); // and begins with it
+      const best = results.stars(known, item.rows); // a group has a best one of its own
+      item.ranking = results.ranking(known, item.rows);
+      if (!key) item.rows = [...new Set([...item.ranking.rows, ...rows.sorted(item.rows, rows.byName, false)])]; // and begins with it
       return this.open.has(item.group) ? [item, ...item.rows.map((row) => ({ row, best, within: item.group }))] : [item];
     });
     this.widths = [];
@@ -92,7 +89,7 @@ export class RunList {
     this.widths = [];
     const next = (c) => (c.key !== key ? c.key : down ? "" : `-${c.key}`); // up, down, and back to the newest first
     this.head.replaceChildren(el("th", { class: "tick" }, el("span", { class: "unseen" }, "compare")), ...this.columns.map((c) => el("th", { scope: "col", "aria-sort": c.key === key ? (down ? "descending" : "ascending") : undefined },
-      el("button", { type: "button", title: `${c.setting ?? c.title}: sort`, onclick: () => address.set({ sort: next(c) }) }, shortTitle(c, this.columns), c.unit ? el("small", {}, ` ${c.unit}`) : "", c.key === key ? (down ? " ↓" : " ↑") : ""))));
+      el("button", { type: "button", title: `${c.setting ?? c.title}: sort`, onclick: () => address.set({ sort: next(c) }) }, shortTitle(c, this.every), c.unit ? el("small", {}, ` ${c.unit}`) : "", c.key === key ? (down ? " ↓" : " ↑") : ""))));
   }
 
   groups(settings) {
@@ -140,7 +137,7 @@ export class RunList {
     const key = item.group ? `group ${item.group}` : `${item.within ?? ""}\n${item.row.id}`;
     const marks = item.row ? [...item.best].filter(([, ids]) => ids.has(item.row.id)).map(([c]) => c).join() : "";
     const look = item.group ? `${item.rows.map((r) => this.store.changed.get(r.id)).join()} ${this.open.has(item.group)} ${item.rows.filter((r) => this.ticked.has(r.id)).length} ${this.chosen.length > 0}`
-      : `${this.store.changed.get(item.row.id)} ${this.ticked.has(item.row.id)} ${this.chosen.includes(item.row.id)} ${marks}`;
+      : `${this.store.changed.get(item.row.id)} ${this.ticked.has(item.row.id)} ${this.chosen.includes(item.row.id)} ${marks} ${this.columns.map((c) => c.write?.(c.of(item.row))).join()}`;
     const before = this.made.get(key);
     if (before?.look === look) return before.element;
     const element = item.group ? this.groupRow(item) : this.runRow(item, marks), parts = "a, button, input";
@@ -168,21 +165,17 @@ export class RunList {
     const d = rows.details(row), value = c.of(row);
     switch (c.key) {
       case "name": return el("td", { class: "name" }, el("a", { href: address.href([row.id]), title: row.id }, within === d.sweep ? row.name : rows.fullName(row)), rows.tagsOf(row).map((t) => el("span", { class: "tag" }, t)),
-        !this.brief ? (d.note ? el("small", { title: d.note }, d.note) : "") : el("small", {}, [state(row), !this.whole && d.nll !== undefined ? `NLL ${number(d.nll)}` : ""].filter(Boolean).join(", ")));
+        !this.brief ? (d.note ? el("small", { title: d.note }, d.note) : "") : el("small", {}, [state(row), !this.whole && results.valueOf(row, "nll") !== undefined ? `NLL ${results.textOf(row, "nll")}` : ""].filter(Boolean).join(", ")));
       case "phase": return el("td", { class: "state" }, el("span", { class: `phase ${phaseClass(row.phase)}` }, state(row)), d.why ? el("small", { title: d.why }, d.why.replace(/^(stopped|interrupted):? /, "")) : "");
-      case "seconds": return el("td", {}, value ? duration(value) : "–");
       case "started": return el("td", { title: clock(value) }, began(value));
-      default: return el("td", { class: isBest ? "best" : "", title: isBest ? "The best of the runs on the same data" : typeof value === "string" ? value : undefined }, this.text(c, value), isBest ? el("span", { class: "unseen" }, " (best)") : "");
+      default: return el("td", { "data-key": c.key, class: isBest ? "best" : "", title: isBest ? "The best of the runs on the same data" : typeof value === "string" ? value : results.missingOf(row, c.key) }, textOf(c, row), isBest ? el("span", { class: "unseen" }, " (best)") : "");
     }
   }
 
-  text(c, value) { return typeof value === "number" ? (this.formats.get(c.key) ?? number)(value) : shortValue(value); }
-
   // groupRow is a group folded into one row: how its runs are, and the values of the best of them.
-  groupRow({ group, rows: of }) {
+  groupRow({ group, rows: of, ranking }) {
     const open = this.open.has(group), ids = of.map((r) => r.id);
-    const by = this.columns.find((c) => c.least && of.some((r) => c.of(r) !== undefined)) ?? rows.fixed[2];
-    const top = rows.sorted(of, by, false)[0], has = by.of(top) !== undefined;
+    const [top] = ranking.rows, has = top !== undefined;
     const tick = el("input", { type: "checkbox", checked: ids.every((id) => this.ticked.has(id)), indeterminate: ids.some((id) => this.ticked.has(id)) && !ids.every((id) => this.ticked.has(id)), "aria-label": `Compare the runs of ${group}`, onchange: () => this.tick(ids, tick.checked) });
     return el("tr", { class: "folded", "aria-current": !open && ids.some((id) => this.chosen.includes(id)) ? "true" : undefined }, el("td", { class: "tick" }, tick), this.columns.map((c) => {
       if (c.key === "name") return el("td", { class: "name" }, el("button", { type: "button", "aria-expanded": String(open), onclick: () => { open ? this.open.delete(group) : this.open.add(group); this.update(this.whole, this.chosen); } }, group), el("small", {}, `${of.length} ${of.length === 1 ? "run" : "runs"}${this.brief ? `, ${rows.phases(of)}` : ""}`));
@@ -190,21 +183,26 @@ export class RunList {
       if (c.key === "started") return el("td", {}, began(of.map(c.of).filter(Boolean).sort()[0]));
       if (!has && c.setting) { // there is no best run yet
         const values = new Set(of.map(c.of));
-        return el("td", {}, values.size === 1 ? shortValue(c.of(top)) : el("span", { class: "note" }, `${values.size} values`));
+        return el("td", {}, values.size === 1 ? textOf(c, of[0]) : el("span", { class: "note" }, `${values.size} values`));
       }
       if (!has || c.key === "step") return el("td");
-      if (c.key === "seconds") return el("td", {}, duration(of.reduce((sum, r) => sum + (rows.details(r).seconds ?? 0), 0)));
-      const value = c.of(top);
-      return el("td", { title: `of ${top.name}, the best of them` }, c === by ? el("span", { class: "note" }, "best ") : "", this.text(c, value));
+      if (c.key === "seconds") return el("td", {}, duration(of.reduce((sum, r) => sum + (c.of(r) ?? 0), 0)));
+      return el("td", { title: `of ${top.name}, the best run by ${ranking.by.title}` }, c.key === ranking.by.key ? el("span", { class: "note" }, "best run ") : "", textOf(c, top));
     }));
   }
+}
+
+// textOf is what a row has in a column.
+function textOf(column, row) {
+  const value = column.of(row);
+  return column.figure ? results.textOf(row, column.key) : column.setting ? column.write(value) : typeof value === "number" ? number(value) : value ?? "–";
 }
 
 const phaseClass = (phase) => (/^[a-z]+$/.test(phase) ? phase : "");
 
 const state = (row) => (row.phase === "running" && row.steps ? `${Math.floor((100 * row.step) / row.steps)} %` : rows.phaseName(row.phase));
 
-// shortTitle is the last part of a setting's key where that is enough to know it.
+// shortTitle is the last part of a setting's key where that is enough to tell it from all columns, also from those that are left out.
 function shortTitle(column, all) {
   const last = (c) => (c.setting ? c.setting.split(".").at(-1) : c.title);
   return column.setting && all.filter((c) => last(c) === last(column)).length === 1 ? last(column) : column.title;

@@ -1,11 +1,15 @@
 // What is known of the runs.
 import { details, fullName } from "./rows.js";
+import { tidy } from "./values.js";
 
 const collator = new Intl.Collator("en", { numeric: true }); // made once: it takes longer than a comparison
 
 export class Store {
   rows = new Map();  // of the list, by id
   runs = new Map();  // that are followed, by id
+  figures = [];      // that runs can have, in the order of display
+  last = "";         // the run with whose training the server ends
+  ended = false;     // whether the server has ended
   fault = "";        // why there is no list
   listed = 0;        // rises with every change of the list
   writes = false;    // whether the server takes notes from this viewer's token
@@ -14,7 +18,15 @@ export class Store {
   // begin forgets the followed runs: the server sends all of them again.
   begin(ids) {
     this.runs = new Map(ids.map((id) => [id, new Run(id, this)]));
-    this.writes = false;
+    this.writes = this.ended = false;
+    this.last = "";
+  }
+
+  // forget drops what the server has sent, which the next token may not see.
+  forget() {
+    this.rows.clear();
+    this.runs.clear();
+    this.listed++;
   }
 
   // order is that of the list: what runs first, then the newest first.
@@ -30,9 +42,17 @@ export class Store {
   take(kind, id, value) {
     const run = this.runs.get(id);
     switch (kind) {
-      case "run": this.rows.set(id, value); this.changed.set(id, ++this.listed); break;
+      case "figures": this.figures = value ?? []; this.listed++; break;
+      case "run":
+        for (const [key, v] of Object.entries(details(value).settings ?? {})) if (v.length > 14) value.details.settings[key] = tidy(v);
+        this.rows.set(id, value);
+        this.changed.set(id, ++this.listed);
+        break;
+      case "last": this.last = value; break;
+      case "replaced": if (run) this.runs.set(id, new Run(id, this)); break;
+      case "report": if (run) run.report = URL.createObjectURL(new Blob([value], { type: "application/octet-stream" })); break; // for saving only: it is not of this page
       case "gone": this.rows.delete(id); this.listed++; break;
-      case "about": if (run) run.about = value; break;
+      case "about": if (run) run.about = { ...value, settings: value.settings?.map((s) => ({ key: s.key, value: tidy(s.value) })) }; break;
       case "state": if (run) run.state = value; break;
       case "notes": this.writes = value; break;
       case "fault": (id ? run ?? {} : this).fault = value; break;
@@ -58,10 +78,12 @@ function thinned(list, most) {
 
 class Run {
   about = null; state = null; fault = ""; records = []; events = []; pictures = [];
+  report = "";      // the address of a copy of it, once the server has ended
   keys = new Set(); // of all records: some are measured seldom
   constructor(id, store) { Object.assign(this, { id, store }); }
   get name() { return this.state?.name ?? this.id; }
-  get sweep() { return details(this.store.rows.get(this.id) ?? {}).sweep; }
+  get row() { return this.store.rows.get(this.id); }
+  get sweep() { return details(this.row ?? {}).sweep; }
   get fullName() { return fullName({ name: this.name, details: { sweep: this.sweep } }); }
 
   // record takes the next one. A run that went back to a checkpoint repeats steps: their earlier records are dropped.
@@ -92,9 +114,6 @@ class Run {
   last(key) {
     for (let i = this.records.length - 1; i >= 0; i--) if (this.records[i][key] !== undefined) return this.records[i][key];
   }
-
-  // nll is the likelihood of the test rows: that of the end, else the last that was measured.
-  get nll() { return this.state?.nll ?? this.last("test_nll"); }
 
   // points gives steps and numbers of a key, or of what pick makes of a record.
   points(key, x = "step") {

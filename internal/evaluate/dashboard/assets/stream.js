@@ -61,7 +61,7 @@ export function connect({ runs, on, status }) {
     }
     if (kind === "refused") {
       over = true;
-      status("refused", person ? "your session has ended" : "this link was revoked");
+      status("refused", person ? "your session has ended" : "this link has expired, or was revoked");
       return;
     }
     const { run, value } = JSON.parse(data);

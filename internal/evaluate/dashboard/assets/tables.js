@@ -1,25 +1,25 @@
 // What is known of runs in words and numbers: figures at the top, members, checkpoints, events, files, settings, and a comparison.
 import { ticket } from "./access.js";
-import { el, replace, columnFormat, number, prose, duration, clock, bytes, swatch, percent } from "./dom.js";
-import { recent } from "./curves.js";
-
-// pace gives the recent number of steps per second, and the seconds that are left.
-export function pace(run) {
-  const rate = run.last("steps_per_second"), s = run.state;
-  return { rate, left: rate > 0 && s?.steps > s?.step && running(s) ? (s.steps - s.step) / rate : undefined };
-}
+import { el, replace, number, prose, duration, clock, bytes, swatch, percent } from "./dom.js";
+import * as results from "./results.js";
+import { phaseName, saysNothing } from "./rows.js";
+import { shortener } from "./values.js";
 
 export const running = (s) => s?.phase === "running";
 
+// figures are the tiles at the top of a run's page.
 export function figures(parent, run) {
-  const s = run.state, { rate, left } = pace(run);
-  const nll = run.nll, loss = recent(run, "loss");
+  const s = run.state, row = run.row, rate = results.summaryOf(row).steps_per_second, pace = run.last("steps_per_second");
+  const left = pace > 0 && s.steps > s.step && running(s) ? (s.steps - s.step) / pace : undefined;
   const tile = (label, value, note) => el("div", { class: "tile" }, el("dt", {}, label), el("dd", {}, value, note ? el("small", {}, note) : ""));
+  const shown = results.present(run.store.figures, [row]).filter((f) => ["validation_nll", "nll", "mmd2", "loss"].includes(f.key));
   replace(parent,
-    nll === undefined ? "" : tile(s.nll === undefined ? "held-out NLL" : "test NLL", number(nll), "nats"),
-    loss === undefined ? "" : tile("loss", number(loss), "mean of the last steps"),
+    ...shown.map((f) => {
+      const [value, error] = results.textOf(row, f.key).split(" ± ");
+      return tile(f.title, value, f.key === "loss" ? "mean of the last records" : [error && ` ± ${error}`, f.unit].filter(Boolean).join(" "));
+    }),
     tile("step", number(s.step), s.steps ? `of ${number(s.steps)}` : ""),
-    tile(left === undefined ? "time" : "time left", left === undefined ? duration(s.seconds) : duration(left), rate ? `${rate >= 10 ? number(Math.round(rate)) : +rate.toPrecision(2)} steps/s` : ""),
+    tile(left === undefined ? "time" : "time left", left === undefined ? results.textOf(row, "seconds") : duration(left), rate ? `${rate >= 10 ? number(Math.round(rate)) : +rate.toPrecision(2)} steps/s` : ""),
   );
 }
 
@@ -52,12 +52,18 @@ export function events(parent, run) {
 
 export const fileLink = (run, name) => `v1/file?${new URLSearchParams({ run, name, ticket: ticket(run) })}`;
 
+// linkTo links to a file of a run. Once the server has ended there is only the copy of the report, and other files have none.
+export function linkTo(run, name, text = name) {
+  if (!run.store.ended) return el("a", { href: fileLink(run.id, name), target: "_blank" }, text);
+  return name === "report.html" && run.report ? el("a", { href: run.report, download: name }, text) : "";
+}
+
 // made says which command made the run, and has its files.
 export function made(parent, run) {
   const { command, folder, files = [] } = run.about ?? {};
   card(parent, "Command and files", Boolean(command || files.length), () => [
     command ? el("pre", { class: "command", tabindex: "0" }, command.match(/--[\w-]+\s+[^-\s]\S*|\S+|\s+/g).map((part) => (/\S/.test(part) ? el("span", {}, part) : part))) : "", folder ? el("p", { class: "note" }, folder) : "",
-    files.length ? el("ul", { class: "files" }, files.map((f) => el("li", {}, el("a", { href: fileLink(run.id, f.name), target: "_blank" }, f.name), el("small", {}, ` ${bytes(f.bytes) || "empty"}`)))) : ""].filter(Boolean));
+    files.length ? el("ul", { class: "files" }, files.map((f) => el("li", {}, linkTo(run, f.name) || f.name, el("small", {}, ` ${bytes(f.bytes) || "empty"}`)))) : ""].filter(Boolean));
 }
 
 export function settings(parent, run) {
@@ -72,45 +78,43 @@ export function names(runs) {
   return all.map((name, i) => (all.indexOf(name) !== all.lastIndexOf(name) ? `${name} (${i + 1})` : name));
 }
 
-// differing are the settings in which runs differ: { key, values }, a value for each run.
+// differing are the settings in which runs differ: { key, values, write }, a value for each run, and a function that shortens it.
 export function differing(runs) {
-  const maps = runs.map((r) => new Map((r.about?.settings ?? []).map((s) => [s.key, s.value])));
-  return [...new Set(maps.flatMap((m) => [...m.keys()]))].filter((k) => k !== "name" && maps.some((m) => m.get(k) !== maps[0].get(k))).map((key) => ({ key, values: maps.map((m) => m.get(key) ?? "–") }));
-}
-
-// shortValue is a setting in few letters: {kind: cosine, start: 0.01, end: 0.0001} as 0.01 … 0.0001.
-export function shortValue(value) {
-  if (value === undefined || value === null) return "–";
-  const inner = /^\{(.*)\}$/.exec(value)?.[1];
-  if (!inner) return value;
-  const parts = Object.fromEntries(inner.split(", ").map((p) => p.split(": ")));
-  return parts.start ? `${parts.start}${parts.end ? ` … ${parts.end}` : ""}` : inner;
+  const maps = runs.map((r) => new Map((r.about?.settings ?? []).map((s) => [s.key, s.value]))), rows = runs.map((r) => r.row);
+  return [...new Set(maps.flatMap((m) => [...m.keys()]))].filter((k) => maps.some((m) => m.get(k) !== maps[0].get(k)) && !saysNothing(k, rows)).map((key) => {
+    const values = maps.map((m) => m.get(key) ?? "–");
+    return { key, values, write: shortener(values) };
+  });
 }
 
 const sideBySide = 6; // runs that have a column each; more have a line each
 
-// comparison has the settings in which runs differ, and what came of them, the best marked.
-export function comparison(parent, runs, named, colors) {
+// comparison has the results of runs, the best marked, and then the settings in which they differ.
+export function comparison(parent, runs, named, colors, ranking) {
   if (runs.some((r) => !r.about || !r.state)) {
     const fault = runs.find((r) => r.fault)?.fault;
     if (!parent.hasChildNodes() || fault) replace(parent, el("p", { class: "empty" }, fault ?? "Loading."));
     return;
   }
-  const figures = [["test NLL", "nats", (r) => r.nll, true], ["loss", "", (r) => recent(r, "loss")], ["generalisation gap", "nats", (r) => r.last("generalisation_gap")],
-    ["step", "", (r) => r.state.step], ["time", "", (r) => r.state.seconds, false, duration], ["steps/s", "", (r) => r.last("steps_per_second")]].filter(([, , of]) => runs.some((r) => of(r) !== undefined));
-  const settings = differing(runs), least = figures.filter(([, , , low]) => low).map(([title, , of]) => [title, Math.min(...runs.map((r) => of(r) ?? Infinity))]);
-  for (const f of figures) f[4] ??= columnFormat(runs.map(f[2]));
-  const value = (r, [title, , of, , write]) => el("span", { class: least.some(([t, v]) => t === title && of(r) === v) && runs.length > 1 ? "best" : "" }, write(of(r)));
+  const rows = runs.map((r) => r.row), known = runs[0].store.figures, stars = results.stars(known, rows), settings = differing(runs);
+  const figure = (f) => {
+    const cell = (row) => {
+      const best = stars.get(f.key)?.has(row?.id);
+      return el("span", { "data-key": f.key, class: best ? "best" : "", title: best ? "The best of the runs on the same data" : results.missingOf(row, f.key) }, results.textOf(row, f.key));
+    };
+    return [el("b", {}, results.titleOf(f), f.unit && f.key !== "seconds" ? el("small", {}, ` ${f.unit}`) : ""), rows.map(cell)];
+  };
+  const verdicts = rows.map((row) => results.summaryOf(row).verdict), figures = results.present(known, rows), leads = (f) => results.judging.includes(f.key);
+  const lines = [...figures.filter(leads).map(figure), ...(verdicts.some(Boolean) ? [[el("b", {}, "verdict"), verdicts.map((v) => el("span", { "data-key": "chains" }, v ?? "–"))]] : []),
+    ["state", runs.map((r) => phaseName(r.state.phase))], ...figures.filter((f) => !leads(f)).map(figure), ["step", runs.map((r) => number(r.state.step))],
+    ...settings.map((s) => [s.key, s.values.map(s.write)])];
   const head = runs.map((r, i) => el("span", { class: "run" }, swatch(colors[i]), named[i]));
-  const state = runs.some((r) => r.state.phase !== runs[0].state.phase) || runs[0].state.phase !== "finished" ? [["state", runs.map((r) => r.state.phase)]] : [];
-  const title = settings.length ? "Settings that differ, and results" : "Results; these runs have the same settings";
-  const unit = (text, u) => (u ? [text, el("small", {}, ` ${u}`)] : text);
+  const title = settings.length ? "Results, and settings that differ" : "Results; these runs have the same settings";
   if (runs.length <= sideBySide) {
-    replace(parent, el("h3", {}, title), table(["", ...head], [...settings.map((s) => [s.key, ...s.values.map(shortValue)]), ...state.map(([t, of]) => [t, ...of]),
-      ...figures.map((f) => [el("b", {}, unit(f[0], f[1])), ...runs.map((r) => value(r, f))])]));
+    replace(parent, el("h3", {}, title), table(["", ...head], lines.map(([name, cells]) => [name, ...cells])));
     return;
   }
-  const order = runs.map((r, i) => [r.nll ?? Infinity, i]).sort(([a], [b]) => a - b).map(([, i]) => i);
-  replace(parent, el("h3", {}, `${title}, the best first`), el("div", { class: "tallest", tabindex: "0", role: "region", "aria-label": title }, table(["run", ...settings.slice(0, 10).map((s) => s.key), ...state.map(([t]) => t), ...figures.map((f) => unit(f[0], f[1]))],
-    order.map((i) => [head[i], ...settings.slice(0, 10).map((s) => shortValue(s.values[i])), ...state.map(([, of]) => of[i]), ...figures.map((f) => value(runs[i], f))]))));
+  const order = [...new Set([...ranking.rows.map((row) => rows.indexOf(row)), ...rows.keys()])];
+  replace(parent, el("h3", {}, ranking.by ? `${title}, the best by ${ranking.by.title} first` : title),
+    el("div", { class: "tallest", tabindex: "0", role: "region", "aria-label": title }, table(["run", ...lines.map(([name]) => name)], order.map((i) => [head[i], ...lines.map(([, cells]) => cells[i])]))));
 }
