@@ -140,7 +140,9 @@ def compare(
     given = [one for run in runs for one in ([run] if isinstance(run, (Run, Job, str, os.PathLike)) else run)]
     connections = {run._connection for run in given if isinstance(run, Job)}
     if len(connections) > 1 and server is None and cluster is None:
-        raise ValueError("runs: jobs from different connections, want one cluster: give server or cluster, or compare what job.wait() returns")
+        raise ValueError(
+            "runs: jobs from different connections, want one cluster: give server or cluster, or compare what job.wait() returns"
+        )
     is_named = (server, cluster, token, token_file, ca) != (None,) * 5
     connection = connections.pop() if connections and not is_named else Connection.to(server, cluster, token, token_file, ca)
     names = [run.folder if isinstance(run, Run) else run.name if isinstance(run, Job) else os.fspath(run) for run in given]

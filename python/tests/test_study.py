@@ -47,7 +47,9 @@ def test_a_sweep_averages_its_seeds_and_goes_on():
         kelvin.sweep(X, settings={"seed": [1, 2]}, out="study", **SMALL)
     with pytest.raises(ValueError, match="other data"):
         kelvin.sweep(X + 1, settings={"seed": [1, 2]}, out="study", resume=True, **SMALL)
-    more = kelvin.sweep(X, settings={"optimizer.lr": [0.001], "train.batch": [8, 16, 32], "seed": [1, 2]}, out="study", resume=True, **SMALL)
+    more = kelvin.sweep(
+        X, settings={"optimizer.lr": [0.001], "train.batch": [8, 16, 32], "seed": [1, 2]}, out="study", resume=True, **SMALL
+    )
     assert len(more) == 3 and set(table["seconds"]) < set(more["seconds"])
 
 

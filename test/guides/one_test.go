@@ -16,6 +16,7 @@ func TestGuidesOnOneMachine(t *testing.T) {
 	files := map[string]string{
 		"x.yaml":           small,
 		"family.yaml":      strings.NewReplacer("name: small", "name: family", "{dataset: two_moons, samples: 100, test_samples: 0}", "{dataset: fasta, path: family.fasta, test_fraction: 0}", "{kind: mlp, hidden: [8]}", "{kind: pairwise}", "{kind: mala, steps: 2, step_size: 0.01}", "{steps: 2}").Replace(small),
+		"cells.yaml":       strings.NewReplacer("name: small", "name: cells", "test_samples: 0", "test_samples: 20").Replace(small),
 		"family.fasta":     ">a\nGATTACA\n>b\nGATTATA\n>c\nGCTTACA\n>d\nGATTGCA\n",
 		"mutants.fasta":    ">one\nGATTACC\n>two\nCATTACA\n",
 		"measurements.csv": "length,width,species\n" + strings.Repeat("1.5,2.5,a\n2.5,3.5,b\n3,4.5,a\n4.5,5,b\n", 10),
@@ -32,13 +33,11 @@ func TestGuidesOnOneMachine(t *testing.T) {
 			text, _, _ := strings.Cut(here(c.text, first), "  #")
 			text = strings.TrimSpace(text)
 			switch {
-			case text == "coordinator ui": // until the reader ends it
-				text = "(timeout 10 coordinator ui || true) | grep http://127.0.0.1"
 			case strings.HasPrefix(text, "coordinator compare runs/two-moons runs/short"): // two runs that the reader has
 				s.do(command{text: "coordinator train two-moons.yaml -q" + shorter + " && coordinator train two-moons.yaml -q" + shorter + " --set seed=2 --out runs/short"})
 			case strings.HasPrefix(text, "coordinator energies mutants.fasta"): // so is this
 				s.do(command{text: "coordinator train family.yaml -q"})
-			case strings.HasPrefix(text, "coordinator sweep two-moons.yaml"):
+			case strings.HasPrefix(text, "coordinator sweep "):
 				text = strings.NewReplacer("10m", "20s", " --set train.steps=900", "").Replace(text) + shorter
 			case strings.Contains(text, "best.yaml"):
 				text = strings.Replace(text, "train.steps=2000", "train.steps=60", 1)

@@ -95,9 +95,11 @@ func (s *selector) matching(ctx context.Context, c *api.Client, args []string, f
 	return out, nil
 }
 
-// MatchNames returns a name as it is, and for a pattern the names of the experiments that match it and fit.
+// MatchNames returns a name as it is, and for a pattern the sorted names of the experiments that match it and fit.
 func MatchNames(ctx context.Context, c *api.Client, pattern string, fits func(api.Experiment) bool) ([]string, error) {
-	return new(selector).matching(ctx, c, []string{pattern}, fits)
+	names, err := new(selector).matching(ctx, c, []string{pattern}, fits)
+	slices.Sort(names)
+	return names, err
 }
 
 // shown describes the selection in messages.
