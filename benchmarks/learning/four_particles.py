@@ -1,6 +1,7 @@
 """Draws the README's picture: four particles, learnt by parallel tempering and by its controls.
 
     python3 -m benchmarks.learning.four_particles [--seeds 1 2 3] [--figure docs/images/particles.png]
+    python3 -m benchmarks.learning.four_particles --losses KIND ...   # the example with only its loss changed
     python3 -m benchmarks.learning.four_particles --write-data        # examples/data/particles.npy
 
 Tempering is examples/particles.yaml. Persistent CD is the same experiment on one rung, with as many gradients of the energy in a step;
@@ -41,6 +42,7 @@ PAIRS = torch.stack([torch.eye(4)[i] - torch.eye(4)[j] for i, j in itertools.com
 
 # The ladder has 7 rungs that make 2 steps each, and has a base that confines its chains.
 PERSISTENT_CD = ["loss.kind=persistent_cd", "tempering.rungs=1", "sampler.steps=14", "model.base=gaussian"]
+PERSISTENT_CHAINS = ["sampler.steps=14", "buffer.init=data"]  # under the example's own recipe
 # The example's length, and an eighth of it: persistent CD loses a mode in the long run.
 LENGTHS = ([], ["train.steps=1000", "optimizer.ema=0.996"])
 SETTINGS = [
@@ -278,12 +280,34 @@ def choose_setting(method: str, settings: Sequence[Setting], train: Callable[[Se
     return settings[best]
 
 
+class Truth:
+    """Test rows, with the log Z and the entropy of the true distribution."""
+
+    def __init__(self) -> None:
+        self.test, self.log_z = true_rows(5 * ROWS, 2)
+        self.entropy = float(true_energy(self.test).mean()) + self.log_z
+        print(f"data: entropy {self.entropy:.3f}, shares {share(self.test, OPEN):.3f} and {share(self.test, COMPACT):.3f}")
+
+    def judge(self, name: str, seed: int, model: Model) -> Result:
+        """Prints the result too."""
+        kl = model.nll(self.test) - self.entropy
+        print(f"{name}, seed {seed}: KL {kl:.3f}, compact clusters {share(model.samples, COMPACT):.3f}", flush=True)
+        return Result(model.samples, kl)
+
+
+def compare_losses(program: pathlib.Path, kinds: list[str], seeds: list[int]) -> None:
+    """Prints the results of the example under each loss, with the same base, optimizer, length and average of the weights."""
+    truth = Truth()
+    for seed, kind in itertools.product(seeds, kinds):
+        energy = trained(program, [f"loss.kind={kind}", f"seed={seed}", *(PERSISTENT_CHAINS if kind == "persistent_cd" else [])])
+        truth.judge(kind, seed, normalised(energy, truth.test, truth.log_z, seed))
+
+
 def compare(program: pathlib.Path, seeds: list[int]) -> tuple[torch.Tensor, dict[str, list[Result]]]:
     """Prints all results. Returns the test rows, and each method's result for each seed."""
     validation = true_rows(2 * ROWS, 1)[0][:3000]
-    test, log_z = true_rows(5 * ROWS, 2)
-    entropy = float(true_energy(test).mean()) + log_z
-    print(f"data: entropy {entropy:.3f}, shares {share(test, OPEN):.3f} and {share(test, COMPACT):.3f}")
+    truth = Truth()
+    test, log_z = truth.test, truth.log_z
 
     def train_with_chains(sets: list[str], rows: torch.Tensor, seed: int) -> Model:
         return normalised(trained(program, [*sets, f"seed={seed}"]), rows, log_z, seed)
@@ -306,19 +330,14 @@ def compare(program: pathlib.Path, seeds: list[int]) -> tuple[torch.Tensor, dict
         "Persistent CD, tuned": lambda seed: train_with_chains([*PERSISTENT_CD, *cd_setting], test, seed),
         f"{components} Gaussians": lambda seed: mixture(components, seed),
     }
-    results: dict[str, list[Result]] = {name: [] for name in methods}
-    for (name, method), seed in itertools.product(methods.items(), seeds):
-        model = method(seed)
-        kl = model.nll(test) - entropy
-        results[name].append(Result(model.samples, kl))
-        print(f"{name}, seed {seed}: KL {kl:.3f}, compact clusters {share(model.samples, COMPACT):.3f}", flush=True)
-    return test, results
+    return test, {name: [truth.judge(name, seed, method(seed)) for seed in seeds] for name, method in methods.items()}
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--seeds", type=int, nargs="+", default=[1, 2, 3], help="of the final trainings; the controls are tuned with others")
     parser.add_argument("--figure", default="particles.png")
+    parser.add_argument("--losses", nargs="+", metavar="KIND", help="only train the example with each of these as its loss.kind")
     parser.add_argument("--write-data", action="store_true", help="only draw the example's rows again")
     parser.add_argument("--coordinator", help="the program; by default it is built")
     args = parser.parse_args()
@@ -327,8 +346,11 @@ def main() -> None:
         np.save(DATA, true_rows(5 * ROWS, 0)[0][:ROWS].numpy())
         return
     with tempfile.TemporaryDirectory() as folder:
-        test, results = compare(built(folder, args.coordinator), args.seeds)
-    draw(test, results, args.figure)
+        program = built(folder, args.coordinator)
+        if args.losses:
+            compare_losses(program, args.losses, args.seeds)
+        else:
+            draw(*compare(program, args.seeds), args.figure)
 
 
 if __name__ == "__main__":
