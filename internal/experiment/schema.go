@@ -54,7 +54,7 @@ func Schema() ([]byte, error) {
 	data, _ := root.Properties.Get("data")
 	data.AnyOf = []*jsonschema.Schema{{Required: []string{"dataset"}}, {Required: []string{"path"}}}
 	train, _ := root.Properties.Get("train")
-	train.Not = &jsonschema.Schema{Required: []string{"steps", "epochs"}}
+	train.Not = &jsonschema.Schema{Type: "object", Required: []string{"steps", "epochs"}}
 	orWord(root, "backend", backend.Kinds())
 	loss, _ := root.Properties.Get("loss")
 	orWord(loss, "interpolant", interpolants.KindNames())
@@ -102,7 +102,7 @@ func Schema() ([]byte, error) {
 	root.Properties.Set("accept", &jsonschema.Schema{Description: codes.Description, AnyOf: []*jsonschema.Schema{{Type: "string"}, codes}})
 	booleans(root)
 	for section := root.Properties.Oldest(); section != nil; section = section.Next() {
-		if section.Key != "data" && section.Key != "train" { // these two have keys without a default
+		if section.Key != "data" { // It has keys without a default.
 			orNothing(section.Value)
 		}
 		for path := range shortForms {
