@@ -132,7 +132,7 @@ def test_the_score_matching_loss_in_a_tail_is_that_of_pytorch(f, at, backend):
     (slope,) = torch.autograd.grad(f(wide).sum(), wide, create_graph=True)
     loss = (slope**2 / 2 - torch.autograd.grad(slope.sum(), wide)[0]).sum(1).mean().item()
     settings = {"read": {"test_fraction": 0, "standardise": False}, "loss": {"kind": "score_matching"}, "backend": {"kind": backend}}
-    settings["optimizer"] = {"kind": "sgd"}  # Its loss stays in the units of the rows.
+    settings["model"] = {"base": "none"}  # The loss is that of f alone, in the units of the rows.
     run = kelvin.train(x, Elementwise(f), steps=1, progress=False, train={"batch": "all", "log_every": 1}, evaluate=BRIEF, **settings)
     assert run.metrics["loss"][0] == pytest.approx(loss, abs=1e-4)
     assert not run.evaluation.get("verdict", "").startswith(DIFFERS)
