@@ -32,7 +32,7 @@ func TestYAMLOfTheGuideSaysWhatTheArticleSays(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, file := range testutil.Blocks(guide(t), "yaml") {
-		if !strings.Contains(file, "compat: torchebm") {
+		if !strings.Contains(file, "compat: torchebm") || !strings.Contains(file, "data:") { // Others have only some sections.
 			continue
 		}
 		got, err := experiment.Parse(filepath.Join(testutil.Root(), "examples", "article.yaml"), []byte(file), []string{"name=article", "seed=7"})
