@@ -86,7 +86,9 @@ func (c *Config) fillForLoss() {
 // fillImagesWithoutLadder gives images the parts of the recipe that need no log Z: the average of the weights, and a noise that follows their range.
 func (c *Config) fillImagesWithoutLadder() {
 	const noiseOfRange = 0.05
-	if c.Data.Path == "" || c.discrete() || !c.learnsWithoutLadder() || c.sizeOf(c.Data).image == nil {
+	anyBase := *c // Images have none by default, so here it does not ask for the bare method.
+	anyBase.Model.Base = ""
+	if c.Data.Path == "" || c.discrete() || !anyBase.learnsWithoutLadder() || c.sizeOf(c.Data).image == nil {
 		return
 	}
 	fill(c, "optimizer.ema", &c.Optimizer.EMA, pick(c.Optimizer.Kind == "sgd", 0, ownNetworkEMA))

@@ -28,8 +28,8 @@ func TestEveryColumnHasARow(t *testing.T) {
 		name, ok := of.(*ast.Ident)
 		return ok && name.Name == "Part"
 	}
-	for _, dir := range []string{"training", "losses"} {
-		root := filepath.Join(testfiles.Root(), "pkg", dir)
+	for _, dir := range []string{"internal/training", "pkg/losses"} {
+		root := filepath.Join(testfiles.Root(), dir)
 		if err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 				return err
