@@ -28,7 +28,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 func main() { os.Exit(run(os.Args[1:])) }
@@ -129,7 +128,7 @@ func (o *options) work(cmd *cobra.Command) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrConfig, err)
 	}
-	logs, err := runlog.LogFlags(cmd.ErrOrStderr(), o.logFormat, o.logLevel)
+	logs, err := process.LogFlags(cmd.ErrOrStderr(), o.logFormat, o.logLevel)
 	if err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrConfig, err)
 	}
@@ -159,7 +158,7 @@ func (o *options) work(cmd *cobra.Command) error {
 		ID: o.id, BuildOffer: runjob.Replicated, Version: replica.Version(), Grace: o.grace, Patience: o.patience, DirectListen: o.direct, Trace: o.trace,
 		Dial:    transport.Options{TLS: trust, Credentials: o.credentials, User: o.natsUser, SecretFile: o.natsPassword},
 		Backend: backend.Options{NoInstall: o.noInstall, Progress: cmd.ErrOrStderr()},
-		Log:     slog.New(runlog.NewHandler(cmd.ErrOrStderr(), logs)),
+		Log:     slog.New(process.NewLogHandler(cmd.ErrOrStderr(), logs)),
 	}
 	if o.device < 0 && place.Size > 1 && place.Local < 0 && cards == nil && len(backend.Cards()) > 1 {
 		opts.Log.Warn("the launcher gives no rank on the node, so all replicas here take the first GPU: set --device", "launcher", place.Launcher)

@@ -314,7 +314,7 @@ func (c Config) makeConv(in Input) (Network, error) {
 	if err != nil {
 		return nil, err
 	}
-	return networkOr(NewConv(ConvConfig{Image: image, Values: in.width(), Channels: c.Channels, Blocks: c.Blocks, Activation: c.Activation, SpectralNorm: *c.SpectralNorm}))
+	return networkOr(newConv(convConfig{Image: image, Values: in.width(), Channels: c.Channels, Blocks: c.Blocks, Activation: c.Activation, SpectralNorm: *c.SpectralNorm}))
 }
 
 func networkOr[N Network](n N, err error) (Network, error) {

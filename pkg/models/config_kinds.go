@@ -41,7 +41,7 @@ func (f Fit) width() int {
 // Fitted is a model with numbers that depend on its data and are not parameters. With other numbers, the same parameters give another
 // distribution.
 type Fitted interface {
-	// Fitted returns these numbers: μ of a centred [RBM], the deviations of a [GaussianRBM]; nil for none. In a graph they can be inputs
+	// Fitted returns these numbers: μ of a centred [RBM], the deviations of a [gaussianRBM]; nil for none. In a graph they can be inputs
 	// after the weights instead of constants.
 	Fitted() []float64
 }
@@ -129,7 +129,7 @@ func (c Config) makeRBM(in Input) (Network, error) {
 		if fit.Fixed != nil {
 			q.Std = fit.Fixed
 		}
-		return networkOr(NewGaussianRBM(q, hidden))
+		return networkOr(newGaussianRBM(q, hidden))
 	}
 	bits, err := NewRBM(*fit.Sites, hidden, *c.Centre)
 	if err != nil {

@@ -12,8 +12,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 )
 
-// ConvConfig is the configuration of a Conv.
-type ConvConfig struct {
+// convConfig is the configuration of a [convEnergy].
+type convConfig struct {
 	Image        [3]int // channels, height and width of a state
 	Values       int    // numbers per pixel and channel: the values of a category; 0 or 1: one number
 	Channels     []int  // channels of each stage, at least one stage
@@ -22,7 +22,7 @@ type ConvConfig struct {
 	SpectralNorm bool   // divide every kernel by its largest singular value
 }
 
-// Conv is the energy of a residual convolutional network for images, after Du and Mordatch (2019), without normalisation over the
+// convEnergy is the energy of a residual convolutional network for images, after Du and Mordatch (2019), without normalisation over the
 // batch, which would couple the rows. A state is an image [channels, height, width], row by row; each value of a category is a channel.
 //
 //	h ← stem ∗ x
@@ -33,15 +33,15 @@ type ConvConfig struct {
 // Kernels are 3×3 with zero padding, [out, in, 3, 3]. The shortcut is the identity if the number of channels stays the same, else
 // a 1×1 kernel without a bias. Parameters: stem, blocks.i.conv1, blocks.i.conv2, blocks.i.shortcut and head. Initial values are
 // as in PyTorch, U(±1/√fan_in).
-type Conv struct {
+type convEnergy struct {
 	dim        int
-	config     ConvConfig
+	config     convConfig
 	activation func(*Node) *Node
 	params     []Param
 }
 
-// NewConv makes the network.
-func NewConv(config ConvConfig) (*Conv, error) {
+// newConv makes the network.
+func newConv(config convConfig) (*convEnergy, error) {
 	var f faults
 	halvings := max(len(config.Channels)-1, 0)
 	for i, size := range config.Image {
@@ -72,7 +72,7 @@ func NewConv(config ConvConfig) (*Conv, error) {
 		return nil, err
 	}
 	config.Channels, config.Values = slices.Clone(config.Channels), max(1, config.Values)
-	m := &Conv{dim: config.Image[0] * config.Image[1] * config.Image[2] * config.Values, config: config, activation: act}
+	m := &convEnergy{dim: config.Image[0] * config.Image[1] * config.Image[2] * config.Values, config: config, activation: act}
 	m.conv("stem", config.Image[0]*config.Values, config.Channels[0])
 	m.eachBlock(func(i, in, out int, _ bool) {
 		name := fmt.Sprintf("blocks.%d.", i)
@@ -88,17 +88,17 @@ func NewConv(config ConvConfig) (*Conv, error) {
 	return m, nil
 }
 
-func (m *Conv) add(name string, fanIn int, shape ...int) {
+func (m *convEnergy) add(name string, fanIn int, shape ...int) {
 	m.params = append(m.params, Param{Name: name, Shape: shape, Init: uniformInit(1 / math.Sqrt(float64(fanIn)))})
 }
 
-func (m *Conv) conv(name string, in, out int) {
+func (m *convEnergy) conv(name string, in, out int) {
 	m.add(name+".weight", taps*in, out, in, kernelSize, kernelSize)
 	m.add(name+".bias", taps*in, out)
 }
 
 // eachBlock visits the residual blocks: their channels, and whether the image is halved before.
-func (m *Conv) eachBlock(visit func(i, in, out int, halve bool)) {
+func (m *convEnergy) eachBlock(visit func(i, in, out int, halve bool)) {
 	in := m.config.Channels[0]
 	for stage, out := range m.config.Channels {
 		for b := range m.config.Blocks {
@@ -124,17 +124,17 @@ func imageOf(image []int, dim int) (size [3]int, err error) {
 }
 
 // Dim is the number of coordinates of a state.
-func (m *Conv) Dim() int { return m.dim }
+func (m *convEnergy) Dim() int { return m.dim }
 
 // Params lists the kernels and biases, from the stem to the head.
-func (m *Conv) Params() []Param { return slices.Clone(m.params) }
+func (m *convEnergy) Params() []Param { return slices.Clone(m.params) }
 
 // Energy builds E(x), [batch].
-func (m *Conv) Energy(x *Node, weights []*Node) *Node { return m.Prepare(weights)(x) }
+func (m *convEnergy) Energy(x *Node, weights []*Node) *Node { return m.Prepare(weights)(x) }
 
 // Prepare turns every kernel [out, in, 3, 3] into the matrix [9·in, out] that a convolution multiplies by, divided by its largest singular
 // value if the network uses spectral normalisation.
-func (m *Conv) Prepare(weights []*Node) Fn {
+func (m *convEnergy) Prepare(weights []*Node) Fn {
 	checkWeights("conv", m.params, weights)
 	ready := map[string]*Node{}
 	for i, p := range m.params {
@@ -151,7 +151,7 @@ func (m *Conv) Prepare(weights []*Node) Fn {
 	return func(x *Node) *Node { return m.forward(x, ready) }
 }
 
-func (m *Conv) forward(x *Node, weights map[string]*Node) *Node {
+func (m *convEnergy) forward(x *Node, weights map[string]*Node) *Node {
 	analytic{"conv", m.dim}.check(x)
 	batch := x.Shape().Dimensions[0]
 	conv := func(name string, h *Node) *Node {
@@ -176,7 +176,7 @@ func (m *Conv) forward(x *Node, weights map[string]*Node) *Node {
 
 // images arranges states as images [batch, height, width, channels]. For XLA on the CPU they are [batch/16, height, width, channels, 16]: 16 images
 // lie side by side, for the vector instructions of the convolutions in package backend. Additional images are zero.
-func (m *Conv) images(x *Node) *Node {
+func (m *convEnergy) images(x *Node) *Node {
 	channels, height, width, values := m.config.Image[0], m.config.Image[1], m.config.Image[2], m.config.Values
 	if !sideBySide(x) {
 		h := Reshape(x, -1, channels, height, width, values)

@@ -8,3 +8,12 @@ var TimeFrequencies = timeFrequencies
 
 // SplitLast cuts the last axis into equal parts.
 var SplitLast = splitLast
+
+// ConvConfig is the argument of NewConv.
+type ConvConfig = convConfig
+
+// Energies that programs reach only through a Config.
+var (
+	NewConv        = newConv
+	NewGaussianRBM = newGaussianRBM
+)

@@ -6,11 +6,11 @@ import "fmt"
 // is fixed, whatever Go calls them; for others it is Go's name.
 func StoredName(e Energy) string {
 	switch e.(type) {
-	case *Conv:
+	case *convEnergy:
 		return "*models.Conv"
 	case *EqMEnergy:
 		return "*models.EqMEnergy"
-	case *GaussianRBM:
+	case *gaussianRBM:
 		return "*models.GaussianRBM"
 	case *GoMLXModel:
 		return "*models.GoMLXModel"

@@ -11,7 +11,7 @@ import (
 
 // ContextSamples are the samples of a conditional model for one context, with the value that was observed there.
 type ContextSamples struct {
-	Name, Note string    // above the panel; the note is left out if there is no room
+	Name, note string    // above the panel; the note is left out if there is no room
 	Samples    []float64 // [n, dim]
 	Observed   []float64 // [dim]
 }
@@ -46,7 +46,7 @@ func SamplesByContext(title, subtitle string, axes []string, of ...ContextSample
 		for span := range slices.Chunk(all, len(box)) {
 			box = [4]float64{min(box[0], span[0]), max(box[1], span[1]), min(box[2], span[2]), max(box[3], span[3])}
 		}
-		panels[i] = sidePanel{name: c.Name, note: c.Note, box: box, xLabel: axes[0], yLabel: axes[1], plotters: func(th Theme) []plot.Plotter {
+		panels[i] = sidePanel{name: c.Name, note: c.note, box: box, xLabel: axes[0], yLabel: axes[1], plotters: func(th Theme) []plot.Plotter {
 			return []plot.Plotter{cloud(c.Samples, withAlpha(th.Model, samplesAlpha(len(c.Samples))), 1.2),
 				cloud(c.Observed, th.Background, 4.5), cloud(c.Observed, th.Data, 3.2), edges(th)}
 		}}
@@ -81,7 +81,7 @@ func histogramPanel(c ContextSamples, axis string, span [2]float64) sidePanel {
 	}
 	top := 1.05 * slices.Max(heights)
 	observed := Series{X: []float64{c.Observed[0], c.Observed[0]}, Y: []float64{0, top}}
-	return sidePanel{name: c.Name, note: c.Note, box: [4]float64{span[0], span[1], 0, top}, xLabel: axis, yLabel: "density", plotters: func(th Theme) []plot.Plotter {
+	return sidePanel{name: c.Name, note: c.note, box: [4]float64{span[0], span[1], 0, top}, xLabel: axis, yLabel: "density", plotters: func(th Theme) []plot.Plotter {
 		return []plot.Plotter{filled(outline, withAlpha(th.Model, 0.25)), curve(outline, th.Model, 1.2), curve(observed, th.Data, 1.8), edges(th)}
 	}}
 }

@@ -28,28 +28,28 @@ type Frame struct {
 // FormingOptions says how FormingGIF draws.
 type FormingOptions struct {
 	Title    string
-	Width    int           // pixels, 400 by default
-	Duration time.Duration // of all frames except for the last, 6 s by default
-	Hold     time.Duration // of the last frame, 2 s by default
-	// MaxBytes is the desired size, 2 MiB by default: the number of colours is reduced until the file is small enough, but not below 24.
-	MaxBytes int
+	width    int           // pixels, 400 by default
+	duration time.Duration // of all frames except for the last, 6 s by default
+	hold     time.Duration // of the last frame, 2 s by default
+	// maxBytes is the desired size, 2 MiB by default: the number of colours is reduced until the file is small enough, but not below 24.
+	maxBytes int
 }
 
 // FormingGIF writes a GIF of the development of a density over the steps, which repeats forever. All frames have the same colour scale,
 // which depends on the square root of the density, so that both a broad early and a sharp late density are visible. It always has the dark
 // theme.
 func FormingGIF(w io.Writer, frames []Frame, o FormingOptions) error {
-	if o.Width == 0 {
-		o.Width = 400
+	if o.width == 0 {
+		o.width = 400
 	}
-	if o.Duration == 0 {
-		o.Duration = 6 * time.Second
+	if o.duration == 0 {
+		o.duration = 6 * time.Second
 	}
-	if o.Hold == 0 {
-		o.Hold = 2 * time.Second
+	if o.hold == 0 {
+		o.hold = 2 * time.Second
 	}
-	if o.MaxBytes == 0 {
-		o.MaxBytes = 2 << 20
+	if o.maxBytes == 0 {
+		o.maxBytes = 2 << 20
 	}
 	if err := checkFrames(frames, o); err != nil {
 		return fmt.Errorf("plots: gif: %w", err)
@@ -60,7 +60,7 @@ func FormingGIF(w io.Writer, frames []Frame, o FormingOptions) error {
 		if err := gif.EncodeAll(&out, formingGIF(frames, o, levels)); err != nil {
 			return fmt.Errorf("plots: gif: %w", err)
 		}
-		if out.Len() <= o.MaxBytes {
+		if out.Len() <= o.maxBytes {
 			break
 		}
 	}
@@ -75,11 +75,11 @@ func checkFrames(frames []Frame, o FormingOptions) error {
 	if len(frames) == 0 {
 		errs = append(errs, errors.New("no frames"))
 	}
-	if o.Width < 100 || o.Width > 4000 {
-		errs = append(errs, fmt.Errorf("width: %d, want 100 to 4000 pixels", o.Width))
+	if o.width < 100 || o.width > 4000 {
+		errs = append(errs, fmt.Errorf("width: %d, want 100 to 4000 pixels", o.width))
 	}
-	if o.Duration < 0 || o.Hold < 0 {
-		errs = append(errs, fmt.Errorf("duration %v, hold %v: want at least 0", o.Duration, o.Hold))
+	if o.duration < 0 || o.hold < 0 {
+		errs = append(errs, fmt.Errorf("duration %v, hold %v: want at least 0", o.duration, o.hold))
 	}
 	for i, f := range frames {
 		err := f.Grid.check()
@@ -122,8 +122,8 @@ func formingGIF(frames []Frame, o FormingOptions, levels int) *gif.GIF {
 	}
 	const edge, top, bottom = 14, gifHeader, 22
 	g := frames[0].Grid
-	panel := image.Rect(edge, top, o.Width-edge, top+min(2*o.Width, max(20, int(math.Round(float64(o.Width-2*edge)*(g.Y1-g.Y0)/(g.X1-g.X0))))))
-	bounds := image.Rect(0, 0, o.Width, panel.Max.Y+bottom)
+	panel := image.Rect(edge, top, o.width-edge, top+min(2*o.width, max(20, int(math.Round(float64(o.width-2*edge)*(g.Y1-g.Y0)/(g.X1-g.X0))))))
+	bounds := image.Rect(0, 0, o.width, panel.Max.Y+bottom)
 	scale := colorScale{gamma: 0.5}
 	for _, f := range frames {
 		scale.hi = max(scale.hi, slices.Max(f.Grid.Values))
@@ -160,9 +160,9 @@ func formingGIF(frames []Frame, o FormingOptions, levels int) *gif.GIF {
 				img.Pix[img.PixOffset(x, y)] = c
 			}
 		}
-		delay := int(o.Duration / time.Duration(max(1, len(frames)-1)) / (10 * time.Millisecond))
+		delay := int(o.duration / time.Duration(max(1, len(frames)-1)) / (10 * time.Millisecond))
 		if k == len(frames)-1 {
-			delay = int(o.Hold / (10 * time.Millisecond))
+			delay = int(o.hold / (10 * time.Millisecond))
 		}
 		out.Image = append(out.Image, changes(before, img))
 		out.Delay = append(out.Delay, max(2, delay)) // viewers play frames with shorter delays too slowly

@@ -28,9 +28,9 @@ const (
 type LandscapeOptions struct {
 	Title, Subtitle string
 	Quantity        Quantity
-	// Depth is the range of an energy's colours, in nats above the lowest value; 12 by default. Without it, high walls would use most of
+	// depth is the range of an energy's colours, in nats above the lowest value; 12 by default. Without it, high walls would use most of
 	// the colours.
-	Depth float64
+	depth float64
 	// Points [n, 2] are drawn as rings, through which the density is visible; of more than 400 points, only evenly spaced ones. May be empty.
 	Points []float64
 	Label  string // of Points, "data" by default
@@ -47,11 +47,11 @@ func Landscape(g Grid, o LandscapeOptions) (*Figure, error) {
 	if len(o.Points) > 0 {
 		errs = append(errs, checkPoints("points", o.Points))
 	}
-	if o.Depth == 0 {
-		o.Depth = 12
+	if o.depth == 0 {
+		o.depth = 12
 	}
-	if !(o.Depth > 0) || math.IsInf(o.Depth, 0) {
-		errs = append(errs, fmt.Errorf("depth: %g, want a finite number above 0", o.Depth))
+	if !(o.depth > 0) || math.IsInf(o.depth, 0) {
+		errs = append(errs, fmt.Errorf("depth: %g, want a finite number above 0", o.depth))
 	}
 	minValue := slices.Min(g.Values)
 	if o.Quantity == Density && minValue < 0 {
@@ -206,7 +206,7 @@ func (s colorScale) at(v float64) color.NRGBA { return Heat[int(math.Round(255*s
 func landscapeScale(g Grid, o LandscapeOptions) (s colorScale, levels []float64, note string) {
 	lo, hi := slices.Min(g.Values), slices.Max(g.Values)
 	if o.Quantity == Energy {
-		s = colorScale{lo: lo, hi: min(hi, lo+o.Depth), flip: true, label: "energy (nats)", clipped: hi > lo+o.Depth}
+		s = colorScale{lo: lo, hi: min(hi, lo+o.depth), flip: true, label: "energy (nats)", clipped: hi > lo+o.depth}
 		step := niceStep((s.hi - s.lo) / 6)
 		if s.hi > s.lo {
 			for k := 1.0; lo+k*step < s.hi; k++ {

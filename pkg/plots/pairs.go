@@ -19,7 +19,7 @@ import (
 type PairsOptions struct {
 	Title, Subtitle string
 	Names           []string // of the columns; x1, x2, … by default
-	Columns         int      // the largest number of columns, of which the first are drawn; 5 by default
+	columns         int      // the largest number of columns, of which the first are drawn; 5 by default
 	// Ticks writes the numbers on the axes of some columns, by their index, such as dates. step is the distance between two of them.
 	Ticks map[int]func(v, step float64) string
 }
@@ -46,16 +46,16 @@ func Pairs(data, samples []float64, dim int, o PairsOptions) (*Figure, error) {
 	if o.Names != nil && len(o.Names) != dim {
 		errs = append(errs, fmt.Errorf("names: %d, want the %d of the columns", len(o.Names), dim))
 	}
-	if o.Columns < 0 {
-		errs = append(errs, fmt.Errorf("columns: %d, want at least 1", o.Columns))
+	if o.columns < 0 {
+		errs = append(errs, fmt.Errorf("columns: %d, want at least 1", o.columns))
 	}
 	if err := errors.Join(errs...); err != nil {
 		return nil, fmt.Errorf("plots: pairs: %w", err)
 	}
-	if o.Columns == 0 {
-		o.Columns = 5
+	if o.columns == 0 {
+		o.columns = 5
 	}
-	k := min(o.Columns, dim)
+	k := min(o.columns, dim)
 	axes := make([][2]float64, k)
 	for i := range axes {
 		lo, hi := math.Inf(1), math.Inf(-1)

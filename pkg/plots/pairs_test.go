@@ -64,7 +64,7 @@ func TestPairsRefuseWhatIsNoSetOfRows(t *testing.T) {
 		{"half a row", rowsOf(3), rowsOf(3)[:4], 3, PairsOptions{}, "samples: 4 numbers, want rows of 3"},
 		{"a number that is none", rowsOf(3), []float64{1, math.NaN(), 2}, 3, PairsOptions{}, "samples[1]: NaN"},
 		{"too few names", rowsOf(3), rowsOf(3), 3, PairsOptions{Names: []string{"a"}}, "names: 1, want the 3"},
-		{"less than no column", rowsOf(3), rowsOf(3), 3, PairsOptions{Columns: -1}, "columns: -1"},
+		{"less than no column", rowsOf(3), rowsOf(3), 3, PairsOptions{columns: -1}, "columns: -1"},
 	} {
 		if _, err := Pairs(tc.data, tc.samples, tc.dim, tc.o); err == nil || !strings.Contains(err.Error(), tc.want) {
 			t.Errorf("%s: %v, want %q", tc.name, err, tc.want)

@@ -331,7 +331,7 @@ func TestThinKeepsTheExtremes(t *testing.T) {
 
 func TestSampleSheetShowsPixels(t *testing.T) {
 	images := []float64{0, 1, 0.5, 0.25, -3, 9, 0, 0, 0, 0, 0, 1} // three of 2×2
-	f, err := SampleSheet(SheetOptions{Height: 2, Width: 2, Scale: 10, Columns: 2}, Sheet{"data", images}, Sheet{"model", images[:4]})
+	f, err := SampleSheet(SheetOptions{Height: 2, Width: 2, scale: 10, Columns: 2}, Sheet{"data", images}, Sheet{"model", images[:4]})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -373,7 +373,7 @@ func TestGIFPlaysAllFrames(t *testing.T) {
 		frames = append(frames, Frame{Grid: density(t, e), Samples: append(ring(128), 1e300, 0), Label: "step 1"})
 	}
 	var out bytes.Buffer
-	if err := FormingGIF(&out, frames, FormingOptions{Title: "bump", Duration: 4 * time.Second}); err != nil {
+	if err := FormingGIF(&out, frames, FormingOptions{Title: "bump", duration: 4 * time.Second}); err != nil {
 		t.Fatal(err)
 	}
 	if out.Len() > 2<<20 {
@@ -405,7 +405,7 @@ func TestGIFPlaysAllFrames(t *testing.T) {
 		t.Errorf("brightest at %v, want near %v", bright, want)
 	}
 	small := new(bytes.Buffer)
-	if err := FormingGIF(small, frames, FormingOptions{Title: "bump", MaxBytes: 1}); err != nil || small.Len() >= out.Len() {
+	if err := FormingGIF(small, frames, FormingOptions{Title: "bump", maxBytes: 1}); err != nil || small.Len() >= out.Len() {
 		t.Errorf("%d bytes with the fewest colours, %d with all: %v", small.Len(), out.Len(), err)
 	}
 	if err := FormingGIF(io.Discard, frames[:1], FormingOptions{}); err != nil {
@@ -571,13 +571,13 @@ func TestFaultsAreNamed(t *testing.T) {
 		{"values", discard(Landscape(Grid{NX: 2, NY: 2, X1: 1, Y1: 1}, LandscapeOptions{})), "grid: 0 values, want 2×2"},
 		{"negative density", discard(Landscape(negative, LandscapeOptions{})), "density -1, want at least 0"},
 		{"overlay", discard(Landscape(ok, LandscapeOptions{Points: []float64{1, 2, inf, 4}})), "points: point 1, coordinate 0: +Inf"},
-		{"depth", discard(Landscape(ok, LandscapeOptions{Depth: -1})), "depth: -1"},
+		{"depth", discard(Landscape(ok, LandscapeOptions{depth: -1})), "depth: -1"},
 		{"density of a bad grid", density(bad), "density: grid: value at"},
 		{"around nothing", around(nil, 0, 5), "grid: points: empty"},
 		{"around with no resolution", around([]float64{1, 2}, nan, 1), "resolution 1, share NaN"},
 		{"no samples", discard(SamplesAgainstData([]float64{1, 2}, nil, SamplesOptions{})), "samples: empty, want points [n, 2]"},
 		{"odd data", discard(SamplesAgainstData([]float64{1, 2, 3}, []float64{1, 2}, SamplesOptions{})), "data: 3 numbers, want points [n, 2]"},
-		{"falling box", discard(SamplesAgainstData([]float64{1, 2}, []float64{1, 2}, SamplesOptions{Box: [4]float64{1, 0, 0, 1}})), "box: edges 1 and 0"},
+		{"falling box", discard(SamplesAgainstData([]float64{1, 2}, []float64{1, 2}, SamplesOptions{box: [4]float64{1, 0, 0, 1}})), "box: edges 1 and 0"},
 		{"no panels", discard(Curves(CurvesOptions{})), "no panels"},
 		{"no series", discard(Curves(CurvesOptions{}, Panel{Title: "loss"})), "panel 0 (loss): no series"},
 		{"NaN in a curve", discard(Curves(CurvesOptions{}, Panel{Series: []Series{line}})), `series "a": at x = 2: NaN, want a finite value`},

@@ -14,9 +14,9 @@ import (
 // SamplesOptions says how SamplesAgainstData draws.
 type SamplesOptions struct {
 	Title, Subtitle string
-	// Box is the box shown, {x0, x1, y0, y1}, such as the landscape's; a box around the data where it is zero. Points
+	// box is the box shown, {x0, x1, y0, y1}, such as the landscape's; a box around the data where it is zero. Points
 	// outside it are counted in the panel's heading, not drawn.
-	Box            [4]float64
+	box            [4]float64
 	XLabel, YLabel string // "x" and "y" by default
 }
 
@@ -30,7 +30,7 @@ func SamplesAgainstData(data, samples []float64, o SamplesOptions) (*Figure, err
 	if err != nil {
 		return nil, fmt.Errorf("plots: samples: %w", err)
 	}
-	box := o.Box
+	box := o.box
 	if box == [4]float64{} {
 		g, err := GridAround(around, 0.25, 2)
 		if err != nil {

@@ -24,7 +24,7 @@ type SheetOptions struct {
 	Channels        int     // 1 for grey, by default, or 3 for red, green and blue
 	Columns         int     // images in a row, 16 by default
 	Rows            int     // at most, in each sheet; 4 by default
-	Scale           int     // pixels of the PNG per pixel of an image; by default a sheet has about 1,400 pixels
+	scale           int     // pixels of the PNG per pixel of an image; by default a sheet has about 1,400 pixels
 	Lo, Hi          float64 // the values of black and white, 0 and 1 by default; values beyond are black or white too
 }
 
@@ -47,8 +47,8 @@ func SampleSheet(o SheetOptions, sheets ...Sheet) (*Figure, error) {
 	if o.Channels != 1 && o.Channels != 3 {
 		errs = append(errs, fmt.Errorf("%d channels, want 1 or 3", o.Channels))
 	}
-	if o.Height < 1 || o.Width < 1 || o.Columns < 1 || o.Rows < 1 || o.Scale < 0 {
-		errs = append(errs, fmt.Errorf("images %d×%d, %d columns, %d rows, scale %d: want at least 1 of each", o.Height, o.Width, o.Columns, o.Rows, o.Scale))
+	if o.Height < 1 || o.Width < 1 || o.Columns < 1 || o.Rows < 1 || o.scale < 0 {
+		errs = append(errs, fmt.Errorf("images %d×%d, %d columns, %d rows, scale %d: want at least 1 of each", o.Height, o.Width, o.Columns, o.Rows, o.scale))
 	}
 	errs = append(errs, checkFinite("lo and hi", []float64{o.Lo, o.Hi}), rising("lo and hi", o.Lo, o.Hi))
 	if len(sheets) == 0 {
@@ -75,12 +75,12 @@ func SampleSheet(o SheetOptions, sheets ...Sheet) (*Figure, error) {
 		columns = max(columns, min(o.Columns, len(s.Images)/size))
 	}
 	const gap = 4 // pixels between images
-	if o.Scale == 0 {
-		o.Scale = max(1, min(16, (1400/columns-gap)/o.Width))
+	if o.scale == 0 {
+		o.scale = max(1, min(16, (1400/columns-gap)/o.Width))
 	}
 	points := func(pixels int) vg.Length { return vg.Length(pixels) * 72 / dpi }
 	const heading, space = 16, 12
-	width := points(columns*(o.Width*o.Scale+gap) - gap)
+	width := points(columns*(o.Width*o.scale+gap) - gap)
 	rasters := make([]*image.NRGBA, len(sheets))
 	names := make([]string, len(sheets))
 	for i, s := range sheets {
@@ -125,7 +125,7 @@ func SampleSheet(o SheetOptions, sheets ...Sheet) (*Figure, error) {
 // frames draws a line around each of n images below a corner, in the gap between them: otherwise white images have no visible edge on white paper,
 // nor black ones on a dark page. pixel is the side of a pixel.
 func frames(c draw.Canvas, th Theme, corner vg.Point, n int, o SheetOptions, gap int, pixel vg.Length) {
-	w, h := vg.Length(o.Width*o.Scale)*pixel, vg.Length(o.Height*o.Scale)*pixel
+	w, h := vg.Length(o.Width*o.scale)*pixel, vg.Length(o.Height*o.scale)*pixel
 	line := draw.LineStyle{Color: th.Muted, Width: pixel}
 	for k := range n {
 		x := corner.X + vg.Length(k%o.Columns)*(w+vg.Length(gap)*pixel) - pixel/2
@@ -143,15 +143,15 @@ func raster(s Sheet, o SheetOptions, gap int) *image.NRGBA {
 	n := min(o.Columns*o.Rows, len(s.Images)/size)
 	columns := min(n, o.Columns)
 	rows := (n + columns - 1) / columns
-	cellW, cellH := o.Width*o.Scale+gap, o.Height*o.Scale+gap
+	cellW, cellH := o.Width*o.scale+gap, o.Height*o.scale+gap
 	img := image.NewNRGBA(image.Rect(0, 0, columns*cellW-gap, rows*cellH-gap))
 	for k := range n {
 		x0, y0 := k%columns*cellW, k/columns*cellH
-		for y := range o.Height * o.Scale {
-			for x := range o.Width * o.Scale {
+		for y := range o.Height * o.scale {
+			for x := range o.Width * o.scale {
 				var rgb [3]uint8
 				for channel := range rgb {
-					at := min(channel, o.Channels-1)*o.Height*o.Width + y/o.Scale*o.Width + x/o.Scale
+					at := min(channel, o.Channels-1)*o.Height*o.Width + y/o.scale*o.Width + x/o.scale
 					v := (s.Images[k*size+at] - o.Lo) / (o.Hi - o.Lo)
 					rgb[channel] = uint8(math.Round(255 * math.Min(1, math.Max(0, v))))
 				}

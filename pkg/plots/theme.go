@@ -14,8 +14,8 @@ type Theme struct {
 	Data, Model                         color.NRGBA   // for data and model samples, wherever both appear
 	Series                              []color.NRGBA // of curves, in their order
 	dots                                int           // dots per inch of images within the figure; 0 means dpi
-	// OrderedFrom and OrderedTo are the lightness of the first and the last of ordered series.
-	OrderedFrom, OrderedTo float64
+	// orderedFrom and orderedTo are the lightness of the first and the last of ordered series.
+	orderedFrom, orderedTo float64
 }
 
 // Light and Dark are the themes: for paper, and for screens with dark mode.
@@ -24,13 +24,13 @@ var (
 		Background: rgb(0xffffff), Foreground: rgb(0x1c2230), Muted: rgb(0x667085), Grid: rgb(0xe6e8ee),
 		Data: rgb(0x2563a8), Model: rgb(0xd9591c),
 		Series:      []color.NRGBA{rgb(0x2563a8), rgb(0xd9591c), rgb(0x1d8a5f), rgb(0x8450b5), rgb(0xb8860b), rgb(0xc2335a), rgb(0x1b91a8), rgb(0x6b7280)},
-		OrderedFrom: 0.78, OrderedTo: 0.30,
+		orderedFrom: 0.78, orderedTo: 0.30,
 	}
 	Dark = Theme{
 		Background: rgb(0x15171d), Foreground: rgb(0xe7e9ef), Muted: rgb(0x98a1b3), Grid: rgb(0x2b303b),
 		Data: rgb(0x6ab0f3), Model: rgb(0xff8a4c),
 		Series:      []color.NRGBA{rgb(0x6ab0f3), rgb(0xff8a4c), rgb(0x4cc495), rgb(0xb992e6), rgb(0xe0b23f), rgb(0xf0708f), rgb(0x4fc3d9), rgb(0x9aa3b2)},
-		OrderedFrom: 0.58, OrderedTo: 0.92,
+		orderedFrom: 0.58, orderedTo: 0.92,
 	}
 )
 
@@ -71,7 +71,7 @@ func (th Theme) orderedColor(i, n int) color.NRGBA {
 	if n > 1 {
 		t = float64(i) / float64(n-1)
 	}
-	l := th.OrderedFrom + (th.OrderedTo-th.OrderedFrom)*t
+	l := th.orderedFrom + (th.orderedTo-th.orderedFrom)*t
 	return oklch(l, 0.16-0.05*t, 55-145*t)
 }
 

@@ -4,13 +4,10 @@ import (
 	"bytes"
 	"errors"
 	"flag"
-	"io"
 	"io/fs"
-	"log/slog"
 	"math"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -352,27 +349,5 @@ func TestRunInfoReportsFaults(t *testing.T) {
 	}
 	if _, err := ReadRunInfo(dir); err == nil || !strings.Contains(err.Error(), RunInfoFile) {
 		t.Error(err)
-	}
-}
-
-// A coordinator runs for months: its lines have the date. Programs that read a log get JSON.
-func TestLogsOfAllProgramsLookAlike(t *testing.T) {
-	for format, want := range map[string]string{"text": `^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d INF works experiment=g\n$`, "auto": `^\{"time":.*"msg":"works","experiment":"g"\}\n$`} {
-		var out bytes.Buffer
-		o, err := LogFlags(&out, format, "info")
-		if err != nil {
-			t.Fatal(err)
-		}
-		log := slog.New(NewHandler(&out, o))
-		log.Debug("details")
-		log.Info("works", "experiment", "g")
-		if !regexp.MustCompile(want).Match(out.Bytes()) {
-			t.Errorf("%s: %q, want %s", format, out.Bytes(), want)
-		}
-	}
-	for _, wrong := range [][2]string{{"xml", "info"}, {"text", "loud"}} {
-		if _, err := LogFlags(io.Discard, wrong[0], wrong[1]); err == nil {
-			t.Errorf("%q: taken, want an error", wrong)
-		}
 	}
 }

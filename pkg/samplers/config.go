@@ -331,16 +331,16 @@ func (c Config) NewKernel(scale *Node) Kernel {
 // path, and are nil without one. It does not support pairwise models: see [PairwiseSweeps].
 func (c Config) NewSiteKernel(space states.Space, energy models.Conditional, reference *models.Sites, weights []*Node) Kernel {
 	switch k := c.NewKernel(nil).(type) {
-	case DMALA:
+	case discreteMALA:
 		k.Space = space
 		return k
-	case GWG:
+	case gibbsWithGradients:
 		k.Space = space
 		return k
-	case Metropolis:
+	case metropolisKernel:
 		k.Space = space
 		return k
-	case Gibbs:
+	case gibbsKernel:
 		if energy == nil {
 			panic(errors.New("samplers: kind: gibbs needs an energy that knows the distribution of a site given the others"))
 		}

@@ -15,24 +15,24 @@ type siteKernel interface {
 	siteUniforms() int
 }
 
-// DMALA is the discrete Metropolis-adjusted Langevin algorithm (Zhang, Liu and Liu 2022): every site may change in the same
+// discreteMALA is the discrete Metropolis-adjusted Langevin algorithm (Zhang, Liu and Liu 2022): every site may change in the same
 // step, in the direction of the gradient, and less often for a small step size ε; then a Metropolis test.
-type DMALA struct {
+type discreteMALA struct {
 	Space states.Space
 	// Unadjusted takes every proposal (DULA). Its stationary distribution is biased.
 	Unadjusted bool
 }
 
 // NeedsUniform is true except for unadjusted steps.
-func (k DMALA) NeedsUniform() bool { return !k.Unadjusted }
+func (k discreteMALA) NeedsUniform() bool { return !k.Unadjusted }
 
 // Gradients is 1: the gradient at the current state is known.
-func (DMALA) Gradients() int { return 1 }
+func (discreteMALA) Gradients() int { return 1 }
 
-func (k DMALA) siteUniforms() int { return k.Space.Sites }
+func (k discreteMALA) siteUniforms() int { return k.Space.Sites }
 
 // proposal returns the distribution of the next state: logits ½∇log π(x) − (1 − x)/ε, which for bits are those of the value 1.
-func (k DMALA) proposal(p Point, eps *Node) models.SiteDistribution {
+func (k discreteMALA) proposal(p Point, eps *Node) models.SiteDistribution {
 	column := ExpandAxes(eps, -1)
 	stay := AddScalar(p.X, -1)
 	if k.Space.Binary() {
@@ -42,7 +42,7 @@ func (k DMALA) proposal(p Point, eps *Node) models.SiteDistribution {
 }
 
 // Step moves every row once.
-func (k DMALA) Step(t Target, p Point, eps *Node, n Noise) (Point, Info) {
+func (k discreteMALA) Step(t Target, p Point, eps *Node, n Noise) (Point, Info) {
 	distribution := k.proposal(p, eps)
 	y := distribution.Draw(n.Sites)
 	q := t.At(y)
@@ -54,20 +54,20 @@ func (k DMALA) Step(t Target, p Point, eps *Node, n Noise) (Point, Info) {
 	return t.Metropolis(p, q, logRatio, n.U)
 }
 
-// GWG is Gibbs with gradients (Grathwohl et al. 2021): one site changes in each step, chosen by what the gradient predicts for
-// each change. For comparisons; [DMALA] moves many sites with the same gradient.
-type GWG struct{ Space states.Space }
+// gibbsWithGradients is Gibbs with gradients (Grathwohl et al. 2021): one site changes in each step, chosen by what the gradient predicts for
+// each change. For comparisons; [discreteMALA] moves many sites with the same gradient.
+type gibbsWithGradients struct{ Space states.Space }
 
 // NeedsUniform is true.
-func (GWG) NeedsUniform() bool { return true }
+func (gibbsWithGradients) NeedsUniform() bool { return true }
 
 // Gradients is 1.
-func (GWG) Gradients() int { return 1 }
+func (gibbsWithGradients) Gradients() int { return 1 }
 
-func (k GWG) siteUniforms() int { return k.Space.Dim() }
+func (k gibbsWithGradients) siteUniforms() int { return k.Space.Dim() }
 
 // changes returns the logarithms of the weights of all changes of one site, [rows, dim]: ½ of the predicted change of log π.
-func (k GWG) changes(p Point) *Node {
+func (k gibbsWithGradients) changes(p Point) *Node {
 	if k.Space.Binary() {
 		return Mul(MulScalar(p.Grad, 0.5), OneMinus(MulScalar(p.X, 2)))
 	}
@@ -92,7 +92,7 @@ func others(s states.Space, x *Node) *Node {
 const impossible = -1e9
 
 // Step moves every row once.
-func (k GWG) Step(t Target, p Point, _ *Node, n Noise) (Point, Info) {
+func (k gibbsWithGradients) Step(t Target, p Point, _ *Node, n Noise) (Point, Info) {
 	forward := k.changes(p)
 	// The largest of the logarithms with Gumbel noise is a draw with these weights.
 	pick := OneHot(ArgMax(Sub(forward, Log(Neg(Log(n.Sites)))), -1, dtypes.Int32), k.Space.Dim(), p.X.DType())
@@ -120,20 +120,20 @@ func apply(s states.Space, x, pick *Node) *Node {
 	return Add(Reshape(kept, rows, s.Dim()), pick)
 }
 
-// Metropolis picks a site and another value for it in each step, both uniformly (Metropolis et al. 1953). It needs no gradient and works
+// metropolisKernel picks a site and another value for it in each step, both uniformly (Metropolis et al. 1953). It needs no gradient and works
 // for every energy, but is slow: tests compare the other kernels with it.
-type Metropolis struct{ Space states.Space }
+type metropolisKernel struct{ Space states.Space }
 
 // NeedsUniform is true.
-func (Metropolis) NeedsUniform() bool { return true }
+func (metropolisKernel) NeedsUniform() bool { return true }
 
 // Gradients is 1, for the size of its graph; it needs only energies.
-func (Metropolis) Gradients() int { return 1 }
+func (metropolisKernel) Gradients() int { return 1 }
 
-func (Metropolis) siteUniforms() int { return 2 }
+func (metropolisKernel) siteUniforms() int { return 2 }
 
 // Step moves every row once.
-func (k Metropolis) Step(t Target, p Point, _ *Node, n Noise) (Point, Info) {
+func (k metropolisKernel) Step(t Target, p Point, _ *Node, n Noise) (Point, Info) {
 	rows, sites := p.X.Shape().Dimensions[0], k.Space.Sites
 	number := MinScalar(Floor(MulScalar(Slice(n.Sites, AxisRange(), AxisElem(0)), float64(sites))), float64(sites-1))
 	site := OneHot(ConvertDType(Reshape(number, rows), dtypes.Int32), sites, p.X.DType()) // [rows, sites]
@@ -148,24 +148,24 @@ func (k Metropolis) Step(t Target, p Point, _ *Node, n Noise) (Point, Info) {
 	return t.Metropolis(p, q, Sub(q.LogP, p.LogP), n.U)
 }
 
-// Gibbs draws every site again given the others, for energies that support this, see [models.Conditional]. A step is a sweep over
+// gibbsKernel draws every site again given the others, for energies that support this, see [models.Conditional]. A step is a sweep over
 // all sites; it has no step size.
-type Gibbs struct {
+type gibbsKernel struct {
 	Uniforms int // the number for each row and sweep
 	// Sweep makes a sweep for the energy with its weights and the reference.
 	Sweep func(x, beta, u *Node) (y, logRatio *Node)
 }
 
 // NeedsUniform is true.
-func (Gibbs) NeedsUniform() bool { return true }
+func (gibbsKernel) NeedsUniform() bool { return true }
 
 // Gradients is 1, for the size of its graph; it needs only energies.
-func (Gibbs) Gradients() int { return 1 }
+func (gibbsKernel) Gradients() int { return 1 }
 
-func (k Gibbs) siteUniforms() int { return k.Uniforms }
+func (k gibbsKernel) siteUniforms() int { return k.Uniforms }
 
 // Step moves every row once.
-func (k Gibbs) Step(t Target, p Point, _ *Node, n Noise) (Point, Info) {
+func (k gibbsKernel) Step(t Target, p Point, _ *Node, n Noise) (Point, Info) {
 	y, logRatio := k.Sweep(p.X, t.Beta, n.Sites)
 	if logRatio == nil {
 		logRatio = ZerosLike(p.LogP)
@@ -174,8 +174,8 @@ func (k Gibbs) Step(t Target, p Point, _ *Node, n Noise) (Point, Info) {
 	return t.Metropolis(p, q, logRatio, n.U)
 }
 
-func newDMALA(c Config, _ *Node) Kernel  { return DMALA{Unadjusted: !*c.Test} }
-func newGWG(Config, *Node) Kernel        { return GWG{} }
-func newMetropolis(Config, *Node) Kernel { return Metropolis{} }
+func newDMALA(c Config, _ *Node) Kernel  { return discreteMALA{Unadjusted: !*c.Test} }
+func newGWG(Config, *Node) Kernel        { return gibbsWithGradients{} }
+func newMetropolis(Config, *Node) Kernel { return metropolisKernel{} }
 
-func newGibbs(Config, *Node) Kernel { return Gibbs{} }
+func newGibbs(Config, *Node) Kernel { return gibbsKernel{} }

@@ -30,10 +30,10 @@ const (
 	hopelessDraws = 100  // the same if no chain has found one
 )
 
-// NoStartError is returned if no draw of the start distribution has a finite energy.
-type NoStartError struct{ Chains, Of, Draws int }
+// noStartError is returned if no draw of the start distribution has a finite energy.
+type noStartError struct{ Chains, Of, Draws int }
 
-func (e *NoStartError) Error() string {
+func (e *noStartError) Error() string {
 	return fmt.Sprintf("%d of %d chains cannot begin: the energy, or its gradient, is not finite at any of %d draws of their start; want starts where it is "+
 		"(another --reference-std, buffer.init, or states of your own), or an energy that is finite there", e.Chains, e.Of, e.Draws)
 }
@@ -50,7 +50,7 @@ func (s Starts) Settle(x []float64, good []bool) error {
 	hopeless := cmp.Or(s.hopeless, hopelessDraws)
 	for drawn := 0; len(waiting) > 0; {
 		if drawn >= maxDraws || drawn >= hopeless && len(waiting) == s.Rows {
-			return &NoStartError{len(waiting), s.Rows, drawn}
+			return &noStartError{len(waiting), s.Rows, drawn}
 		}
 		each := s.Rows / len(waiting) // draws for every waiting row
 		tried := slices.Clone(x)
@@ -170,7 +170,7 @@ func (s *starting) again(call int, good *tensors.Tensor, now *chainState, factor
 		}
 		return ok, err
 	}}, moved, s.tries*2*maxDraws)
-	var none *NoStartError
+	var none *noStartError
 	if errors.As(err, &none) { // the trace will report the chains that never moved
 		s.tries = restarts
 		return false, nil

@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
+	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/kube"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // reconcileTimeout limits one pass of the controller, so that a connection that has gone silent does not stop it for ever.
@@ -39,11 +39,11 @@ the pod of k8s/components/controller. It needs a token of the scope read that se
 		if every <= 0 {
 			return console.FlagErrorf("--every", "%v, want more than 0", every)
 		}
-		logs, err := runlog.LogFlags(cmd.ErrOrStderr(), "auto", "info")
+		logs, err := process.LogFlags(cmd.ErrOrStderr(), "auto", "info")
 		if err != nil {
 			return err
 		}
-		log := slog.New(runlog.NewHandler(cmd.ErrOrStderr(), logs))
+		log := slog.New(process.NewLogHandler(cmd.ErrOrStderr(), logs))
 		client, err := kube.Open(k.Access)
 		if err != nil {
 			return err

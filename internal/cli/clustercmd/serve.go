@@ -30,7 +30,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // serveFlags are the flags of `serve`.
@@ -368,11 +367,11 @@ const keptLines = 2000
 
 func (f *serveFlags) log(cmd *cobra.Command) (*slog.Logger, error) {
 	out := cmd.ErrOrStderr()
-	opts, err := runlog.LogFlags(out, f.logFormat, f.logLevel)
+	opts, err := process.LogFlags(out, f.logFormat, f.logLevel)
 	if err != nil {
 		return nil, console.UsageError{Err: err}
 	}
-	recent := runlog.NewRecent(keptLines)
+	recent := process.NewRecentLog(keptLines)
 	f.cfg.RecentLog = recent.Lines
-	return slog.New(slog.NewMultiHandler(runlog.NewHandler(out, opts), runlog.NewHandler(recent, runlog.LogOptions{Level: opts.Level, JSON: true}))), nil
+	return slog.New(slog.NewMultiHandler(process.NewLogHandler(out, opts), process.NewLogHandler(recent, process.LogOptions{Level: opts.Level, JSON: true}))), nil
 }

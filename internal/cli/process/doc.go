@@ -1,2 +1,2 @@
-// Package process sets up the process of a command: its signals, its garbage collector, and the warning about a repeated flag.
+// Package process sets up the process of a command: its signals, its log, its garbage collector, and the warning about a repeated flag.
 package process
