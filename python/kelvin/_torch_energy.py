@@ -8,7 +8,7 @@ from typing import Any
 import numpy as np
 import torch
 
-from . import _inputs, _whole_field
+from . import _field_recipe, _inputs
 from ._energy_recipe import Recipe
 
 
@@ -71,7 +71,7 @@ class ConditionalEnergy(WholeEnergy):
 class WholeField(_WholeModel):
     """The field at states x [n, ...] in the units of the data, at a time t or one for each, with labels or contexts y."""
 
-    def __init__(self, network: Any, constants: dict[str, np.ndarray], recipe: _whole_field.Recipe):
+    def __init__(self, network: Any, constants: dict[str, np.ndarray], recipe: _field_recipe.Recipe):
         super().__init__(network, constants)
         self._recipe = recipe
 
