@@ -234,7 +234,7 @@ func Parse(numbers []float64, dim int) (*Domain, error) {
 	}
 	d := &Domain{}
 	for j := range dim {
-		in := interval.Interval{numbers[j], numbers[dim+j], numbers[2*dim+j] != 0}
+		in := interval.Interval{Lo: numbers[j], Hi: numbers[dim+j], Periodic: numbers[2*dim+j] != 0}
 		if in.Lo == -noBound {
 			in.Lo = math.Inf(-1)
 		}

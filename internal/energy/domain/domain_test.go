@@ -27,7 +27,7 @@ func centred() []float64 {
 }
 
 func mixed(t testing.TB) *Domain {
-	d, ok := Intersect(New([]interval.Interval{{0, 1, true}, interval.Free(), interval.Free(), interval.Free()}), FindSubspace(centred(), 4, datasets.Affine{}).Subspace())
+	d, ok := Intersect(New([]interval.Interval{{Lo: 0, Hi: 1, Periodic: true}, interval.Free(), interval.Free(), interval.Free()}), FindSubspace(centred(), 4, datasets.Affine{}).Subspace())
 	if !ok || d.Constraints() != 1 {
 		t.Fatalf("%+v, want one constraint", d)
 	}
@@ -36,7 +36,7 @@ func mixed(t testing.TB) *Domain {
 
 func TestFoldWrapsMirrorsAndProjects(t *testing.T) {
 	states := []float32{7.5, 2.5, -3, 4, -0.5, -5.5, 1, -1}
-	New([]interval.Interval{{0, 2, true}, {0, 2, false}, {-1, math.Inf(1), false}, {math.Inf(-1), 1, false}}).Fold(states)
+	New([]interval.Interval{{Lo: 0, Hi: 2, Periodic: true}, {Lo: 0, Hi: 2}, {Lo: -1, Hi: math.Inf(1)}, {Lo: math.Inf(-1), Hi: 1}}).Fold(states)
 	if want := []float32{1.5, 1.5, 1, -2, 1.5, 1.5, 1, -1}; !slices.Equal(states, want) {
 		t.Errorf("%v, want %v", states, want)
 	}
@@ -59,7 +59,7 @@ func TestWhichRowsHaveASubspace(t *testing.T) {
 			t.Errorf("%s: %d constraints, want none", name, d.Constraints())
 		}
 	}
-	bounds := New([]interval.Interval{interval.Free(), {-9, 9, false}, interval.Free(), interval.Free()})
+	bounds := New([]interval.Interval{interval.Free(), {Lo: -9, Hi: 9}, interval.Free(), interval.Free()})
 	if d, ok := Intersect(bounds, FindSubspace(centred(), 4, datasets.Affine{}).Subspace()); ok || d != bounds {
 		t.Error("a subspace of a bounded coordinate was used")
 	}
@@ -96,7 +96,7 @@ func TestThePenaltyRisesOnlyOutside(t *testing.T) {
 		within, outside []float64
 	}{
 		{mixed(t), []float64{7, 1, 1, 1}, []float64{0.5, 1.001, 1, 1}},
-		{New([]interval.Interval{interval.Free(), {0, math.Inf(1), false}}), []float64{-5, 0}, []float64{0, -0.01}},
+		{New([]interval.Interval{interval.Free(), {Lo: 0, Hi: math.Inf(1)}}), []float64{-5, 0}, []float64{0, -0.01}},
 	} {
 		score := make([]float64, len(tc.within))
 		within := tc.domain.Penalty(tc.within, score)
@@ -121,7 +121,7 @@ func TestACorrectionChangesOnlyItsCoordinates(t *testing.T) {
 }
 
 func TestAnglesHaveNoSeam(t *testing.T) {
-	angle := interval.Interval{0, 360, true}
+	angle := interval.Interval{Lo: 0, Hi: 360, Periodic: true}
 	points := Embed(New([]interval.Interval{angle}), []float64{359, 1})
 	if got := floats.Distance(points[:2], points[2:], 2); math.Abs(got-2) > 1e-3 {
 		t.Errorf("a distance of %g, want 2 degrees", got)
@@ -133,7 +133,7 @@ func TestAnglesHaveNoSeam(t *testing.T) {
 
 func TestAStandardNormalInTheChartIsUniform(t *testing.T) {
 	states := []float64{0.1, -2, 3.9, 0.5}
-	coordinates, logDets := New([]interval.Interval{{0, 4, true}, {-3, 2, false}}).ChartFor(states).Map(states)
+	coordinates, logDets := New([]interval.Interval{{Lo: 0, Hi: 4, Periodic: true}, {Lo: -3, Hi: 2}}).ChartFor(states).Map(states)
 	for i, logDet := range logDets {
 		got := logDet + distuv.UnitNormal.LogProb(coordinates[2*i]) + distuv.UnitNormal.LogProb(coordinates[2*i+1])
 		if math.Abs(got+math.Log(20)) > 1e-9 {
