@@ -1,8 +1,10 @@
 package ledger
 
 import (
+	"bytes"
 	"encoding/hex"
 	"fmt"
+	"regexp/syntax"
 	"slices"
 	"time"
 
@@ -46,14 +48,10 @@ func (f *File) size(part int) uint64 {
 	return min(f.PartBytes, f.Bytes-uint64(part)*f.PartBytes)
 }
 
-var dataFile = lazyregexp.New(`\bsha256:([0-9a-f]{64})\b`)
-
 // dataFiles returns the data files that the text of an experiment refers to, as sha256: followed by the hash in hex. Each file is listed once.
 func dataFiles(spec []byte) []Digest {
 	var out []Digest
-	for _, m := range dataFile.FindAllSubmatch(spec, -1) {
-		var d Digest
-		_, _ = hex.Decode(d[:], m[1]) // the pattern only matches hex digits
+	for _, d := range findDigests(spec, "sha256:") {
 		if !slices.Contains(out, d) {
 			out = append(out, d)
 		}
@@ -218,17 +216,28 @@ func (s *State) fileTable(c *coder) {
 	}
 }
 
-var file = lazyregexp.New(`\bblob:([0-9a-f]{64})\b`)
-
 // Files returns the blobs that the text of an experiment refers to as files, for example of its model: as blob: followed by the SHA-256 in hex.
-func Files(spec []byte) []Digest {
-	var out []Digest
-	for _, m := range file.FindAllSubmatch(spec, -1) {
-		var d Digest
-		_, _ = hex.Decode(d[:], m[1]) // the pattern only matches hex digits
-		out = append(out, d)
+func Files(spec []byte) []Digest { return findDigests(spec, "blob:") }
+
+var hexDigest = lazyregexp.New(`^[0-9a-f]{64}\b`)
+
+// findDigests returns the SHA-256 sums in hex that follow a prefix, and make a whole word with it. Every collection of blobs reads all
+// experiments, and an expression that begins with \b would be tried at each of their bytes.
+func findDigests(spec []byte, prefix string) (out []Digest) {
+	const digits = 2 * len(Digest{})
+	for at := 0; ; {
+		i := bytes.Index(spec[at:], []byte(prefix))
+		if i < 0 {
+			return out
+		}
+		begins := at+i == 0 || !syntax.IsWordChar(rune(spec[at+i-1]))
+		at += i + len(prefix)
+		if begins && hexDigest.MatchString(string(spec[at:min(len(spec), at+digits+1)])) {
+			var d Digest
+			_, _ = hex.Decode(d[:], spec[at:at+digits]) // they are hex digits
+			out = append(out, d)
+		}
 	}
-	return out
 }
 
 // Names returns the blobs that the state refers to after it has accepted a command. They must be durable on a quorum before the command is

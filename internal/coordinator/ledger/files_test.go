@@ -2,9 +2,13 @@ package ledger
 
 import (
 	"encoding/binary"
+	"encoding/hex"
 	"fmt"
+	"math/rand/v2"
 	"reflect"
+	"regexp"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -162,5 +166,28 @@ func TestFilesOfAnExperimentAreNamed(t *testing.T) {
 	e := Experiment{ExpCreate: create}
 	if _, named := e.References()[want]; !named {
 		t.Errorf("the experiment names %v, want %v", e.References(), want)
+	}
+}
+
+// Stored logs are replayed with the files that this expression finds.
+func TestFilesAreWholeWordsOfAnExperiment(t *testing.T) {
+	word, random := regexp.MustCompile(`\bblob:([0-9a-f]{64})\b`), rand.New(rand.NewPCG(1, 2))
+	sum := strings.Repeat("0f", 32)
+	pieces := []string{"blob:", "blob:" + sum, "blob:" + sum[1:], sum, " ", "\n", "é", "_", "a", "G", ":"}
+	for range 5000 {
+		text := ""
+		for range random.IntN(7) {
+			text += pieces[random.IntN(len(pieces))]
+		}
+		var got, want []string
+		for _, m := range word.FindAllStringSubmatch(text, -1) {
+			want = append(want, m[1])
+		}
+		for _, d := range Files([]byte(text)) {
+			got = append(got, hex.EncodeToString(d[:]))
+		}
+		if !slices.Equal(got, want) {
+			t.Fatalf("%q: %q, want %q", text, got, want)
+		}
 	}
 }
