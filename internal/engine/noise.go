@@ -215,30 +215,6 @@ func (t *Trainer) descend(ctx context.Context) error {
 	return nil
 }
 
-// descend draws n states of a [models.Noisy] network, [n·dim], by denoising draws of the reference over the given number of levels, without
-// tests, as a diffusion model does. They are not exact samples of its energy.
-func descend(ctx context.Context, b *backend.Backend, spec Spec, theta []float32, levels, n int) ([]float32, error) {
-	return descendEach(ctx, b, spec, theta, levels, n, func([]float32) error { return nil })
-}
-
-// descendEach is [descend], and calls each with all states so far after every batch. An error of each ends it.
-func descendEach(ctx context.Context, b *backend.Backend, spec Spec, theta []float32, levels, n int, each func(x []float32) error) ([]float32, error) {
-	compiled := &Programs{}
-	defer compiled.Close()
-	var out []float32
-	for batch := 0; batch == 0 || batch*DescentRows < n; batch++ {
-		x, err := DescendBatch(ctx, b, compiled, spec, theta, levels, n, batch)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, x...)
-		if err := each(out); err != nil {
-			return nil, err
-		}
-	}
-	return out, nil
-}
-
 // triedWork returns the work of the pairs that a scan has tried, as [ladder.Scan] has it.
 func triedWork(scan uint64, r Result, ladders int) [][]float64 {
 	down, up := works(r, ladders)
@@ -295,8 +271,9 @@ func logZByLadder(r *ladder.Recorder) (values []float64) {
 // DescentRows is the number of states in a batch of [DescendBatch].
 const DescentRows = 256
 
-// DescendBatch returns one batch of the n states of [descend]: those from batch·DescentRows on. Batches are independent of each other, and
-// may share compiled programs.
+// DescendBatch draws one batch of n states of a [models.Noisy] network, those from batch·DescentRows on, by denoising draws of the reference
+// over the given number of levels, without tests, as a diffusion model does. They are not exact samples of its energy. Batches are independent
+// of each other, and may share compiled programs.
 func DescendBatch(ctx context.Context, b *backend.Backend, compiled *Programs, spec Spec, theta []float32, levels, n, batch int) ([]float32, error) {
 	first := batch * DescentRows
 	if spec.noisy() == nil || spec.Reference == nil || levels < 2 || first < 0 || first >= n {

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"context"
 	"fmt"
 	"math"
 	"slices"
@@ -177,9 +178,27 @@ func TestLadderEnforcesThePenaltyOnTheTails(t *testing.T) {
 	}
 }
 
+// descendEach draws n states in batches, and calls each with all states so far after every batch. An error of each ends it.
+func descendEach(ctx context.Context, b *backend.Backend, spec Spec, theta []float32, levels, n int, each func(x []float32) error) ([]float32, error) {
+	compiled := &Programs{}
+	defer compiled.Close()
+	var out []float32
+	for batch := 0; batch == 0 || batch*DescentRows < n; batch++ {
+		x, err := DescendBatch(ctx, b, compiled, spec, theta, levels, n, batch)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, x...)
+		if err := each(out); err != nil {
+			return nil, err
+		}
+	}
+	return out, nil
+}
+
 // The descent has no tests, so it keeps the shares of the levels at which the modes separate.
 func TestDescentIsApproximate(t *testing.T) {
-	x, err := descend(t.Context(), testutil.Backend(t, backend.Go), noisyMixtureConfig("ladder", 1).Spec, nil, 64, 2000)
+	x, err := descendEach(t.Context(), testutil.Backend(t, backend.Go), noisyMixtureConfig("ladder", 1).Spec, nil, 64, 2000, func([]float32) error { return nil })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,16 +30,11 @@ type candidate struct {
 	v      [][]float64 // V of every model there, [models][comparedDraws·B]
 }
 
-// chooseRungs picks the rungs of a trajectory from models of a training, oldest first, up to the last of them; cfg.Models are not read. It goes
+// ChooseRungs picks the rungs of a trajectory from models of a training, oldest first, up to the last of them; cfg.Models are not read. It goes
 // through the models with a few scans each, and takes the path from the reference on which round trips cost least. maxRungs bounds the number of
-// rungs. chosen are their numbers, and states where their chains ended, for Start.
-func chooseRungs(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, models [][]float32, maxRungs int) (chosen []int, states [][]float32, err error) {
-	return ChooseRungsFunc(ctx, b, cfg, len(models), func(i int) []float32 { return models[i] }, maxRungs)
-}
-
-// ChooseRungsFunc is [chooseRungs] for count models that need not be in memory together: it asks for each several times, and holds only
-// those of the rungs at once.
-func ChooseRungsFunc(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count int, model func(i int) []float32, maxRungs int) (chosen []int, states [][]float32, err error) {
+// rungs. chosen are their numbers, and states where their chains ended, for Start. The count models need not be in memory together: it asks for each
+// several times, and holds only those of the rungs at once.
+func ChooseRungs(ctx context.Context, b *backend.Backend, cfg TrajectoryConfig, count int, model func(i int) []float32, maxRungs int) (chosen []int, states [][]float32, err error) {
 	if count < 1 {
 		return nil, nil, errors.New("engine: trajectory: no models, want at least 1")
 	}

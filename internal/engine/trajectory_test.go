@@ -103,7 +103,7 @@ func narrowMode(t *testing.T, b *backend.Backend, seeds, scans int, off float64)
 func TestRungsOfPastModels(t *testing.T) {
 	b := testutil.Backend(t, backend.Go)
 	all := sharpening(30)
-	chosen, _, err := chooseRungs(t.Context(), b, first8(nil, 32), all, 12)
+	chosen, _, err := ChooseRungs(t.Context(), b, first8(nil, 32), len(all), func(i int) []float32 { return all[i] }, 12)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -73,7 +73,7 @@ func (sm Sampler) Along(ctx context.Context, b *backend.Backend, l engine.Learne
 		return hot, err
 	}
 	model, steps := averaged(past, PastModel{w.Step, w.Theta})
-	chosen, states, err := engine.ChooseRungsFunc(ctx, b, cfg, len(steps), model, MaxPastRungs)
+	chosen, states, err := engine.ChooseRungs(ctx, b, cfg, len(steps), model, MaxPastRungs)
 	if err != nil {
 		return nil, err
 	}

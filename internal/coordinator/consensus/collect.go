@@ -45,8 +45,8 @@ type collector struct {
 	index uint64
 }
 
-// named returns the blobs that the state refers to, and raft's index of that state. The caller must not change them.
-func (n *Node) named() (named map[ledger.Digest]uint64, index uint64) {
+// listNamedBlobs returns the blobs that the state refers to, and raft's index of that state. The caller must not change them.
+func (n *Node) listNamedBlobs() (named map[ledger.Digest]uint64, index uint64) {
 	c := &n.collector
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -114,7 +114,7 @@ func (n *Node) collectWhere(ctx context.Context, due func(ledger.Digest) bool) e
 		return nil
 	}
 	mark := n.blobs.Mark()
-	named, _ := n.named()
+	named, _ := n.listNamedBlobs()
 	spare := n.blobs.Spare(func(d ledger.Digest) bool { _, is := named[d]; return is })
 	asked := slices.DeleteFunc(slices.Clone(spare), func(d ledger.Digest) bool { return !due(d) })
 	c.spare = map[ledger.Digest]bool{}
@@ -141,7 +141,7 @@ func (n *Node) sweep() error {
 	defer func() { <-n.collector.turn }()
 	leader, _ := n.Leader()
 	alone := n.collector.unasked && leader != ""
-	named, _ := n.named()
+	named, _ := n.listNamedBlobs()
 	_, err := n.blobs.GC(n.ctx, func(d ledger.Digest) bool { _, is := named[d]; return is || !alone })
 	return err
 }
@@ -184,7 +184,7 @@ func (n *Node) findUnneeded(ctx context.Context, digests []ledger.Digest) (answe
 	if err := n.catchUp(ctx); err != nil { // no other leader has pinned anything
 		return answer, err
 	}
-	named, index := n.named()
+	named, index := n.listNamedBlobs()
 	return unneeded{slices.DeleteFunc(free, func(d ledger.Digest) bool { _, is := named[d]; return is }), index}, context.Cause(term.ctx)
 }
 

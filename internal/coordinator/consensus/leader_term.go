@@ -112,7 +112,7 @@ func (n *Node) begin() {
 			n.log.Info("leads", "term", term)
 			n.stats.reigns.Add(1)
 			r := &leaderTerm{ctx: ctx, end: end, term: term}
-			if named, _ := n.named(); len(named)+n.blobs.Stats().Blobs > 0 {
+			if named, _ := n.listNamedBlobs(); len(named)+n.blobs.Stats().Blobs > 0 {
 				r.collects = time.Now().Add(readersReturn)
 			}
 			n.setTerm(r)
