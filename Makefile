@@ -99,8 +99,9 @@ test-long: xla
 race: xla
 	$(GO) test -race -tags race_mu -vet=off -timeout 40m ./internal/coordinator/... ./internal/replica ./internal/replica/transport ./internal/energy/programs ./internal/evaluate/dashboard
 
+# Releases of gofmt align some tables differently, so this is the one of the toolchain.
 fmt:
-	@files=$$(gofmt -l *.go benchmarks cmd examples images internal k8s pkg test); test -z "$$files" || { echo "not gofmt'd:" $$files; exit 1; }
+	@files=$$($$($(GO) env GOROOT)/bin/gofmt -l *.go benchmarks cmd examples images internal k8s pkg test); test -z "$$files" || { echo "not gofmt'd:" $$files; exit 1; }
 
 # Without cgo some packages use other files. make release builds everything, also for other systems.
 vet:

@@ -493,10 +493,11 @@ func FuzzParse(f *testing.F) {
 func TestTablesWithHMC(t *testing.T) {
 	const table = "name: a\ndata: {dataset: csv, path: a.csv}\ntrain: {steps: 9}\n"
 	for settings, want := range map[string]string{
-		"sampler: {kind: hmc}": "mixture",
+		"sampler: {kind: hmc}":          "mixture",
+		"sampler: {kind: hmc, mass: 1}": "mixture",
+		"sampler: {kind: hmc, mass: 2}": "gaussian",
+
 		"sampler: {kind: hmc, mass: 1}\nmodel: {base: mixture}": "mixture",
-		"sampler: {kind: hmc, mass: 1}":                         "mixture",
-		"sampler: {kind: hmc, mass: 2}":                         "gaussian",
 	} {
 		if c := parse(t, table+settings); c.Model.Base != want {
 			t.Errorf("%s: model.base: %s, want %s", settings, c.Model.Base, want)
