@@ -8,6 +8,8 @@ import signal
 import subprocess
 from collections.abc import Callable, Iterator, Mapping
 
+import psutil
+
 from benchmarks.program import processor_time, read_clock
 
 Timer = Callable[[], float]  # does some work, and returns its seconds
@@ -34,13 +36,13 @@ class Bench:
 
     def time_once(self, call: Callable[[], object]) -> float:
         """Returns the seconds of one call."""
-        began = measure_family()
+        began = measure_children() + processor_time()
         try:
             with self._limited(began):
                 call()
         except _OverLimit:
             return math.inf
-        return measure_family() - began
+        return processor_time() + measure_children() - began
 
     def time_warm(self, call: Callable[[], object]) -> float:
         """Returns the seconds of a call that is not the first."""
@@ -60,7 +62,7 @@ class Bench:
     @contextlib.contextmanager
     def _limited(self, began: float) -> Iterator[None]:
         def check(*_: object) -> None:
-            if measure_family() - began > self.limit:
+            if processor_time() + measure_children() - began > self.limit:
                 signal.setitimer(signal.ITIMER_REAL, 0)
                 raise _OverLimit
 
@@ -84,10 +86,10 @@ def run_quietly(command: list[object], folder: pathlib.Path) -> str:
     return done.stdout
 
 
-def measure_family() -> float:
-    """Returns the seconds so far of this process, of its ended children, and of those that still run."""
-    seconds = processor_time()
-    for children in pathlib.Path("/proc/self/task").glob("*/children"):
-        with contextlib.suppress(OSError):  # the thread or the child has ended
-            seconds += sum(read_clock(int(pid)) for pid in children.read_text().split())
+def measure_children() -> float:
+    """Returns the seconds so far of the children that still run. Finding them takes a millisecond, which is why it is kept apart."""
+    seconds = 0.0
+    for child in psutil.Process().children(recursive=True):
+        with contextlib.suppress(OSError):  # it has just ended
+            seconds += read_clock(child.pid)
     return seconds
