@@ -33,7 +33,7 @@ for platform in "${platforms[@]}"; do
 	[[ $platform != linux/amd64 ]] || cgo=1 cc=${CC:-$PWD/scripts/cc-glibc.sh}
 	echo "release: $name"
 	GOOS=${platform%/*} GOARCH=${platform#*/} CGO_ENABLED=$cgo CC=$cc "$go" build -trimpath -ldflags="-s -w -X $(<scripts/version-symbol.txt)=$version" -o "$folder/" ./cmd/coordinator ./cmd/replica
-	cp LICENSE README.md CHANGELOG.md CHANGELOG-earlier.md "$folder/"
+	cp LICENSE README.md CHANGELOG.md "$folder/"
 	find "$folder" -exec touch -d "@$time" {} +
 	{
 		echo "$name"
