@@ -5,6 +5,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/energy/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
@@ -32,6 +34,7 @@ func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regulari
 	wall = wall.Reduce(in, m.Data.Dim)
 	return regularise.New(regularise.Config{
 		Coordinates:  in,
+		Bounds:       m.boundsOfCoordinates(),
 		Mixture:      q,
 		Reference:    ReferenceMixture(m),
 		Wall:         wall,
@@ -41,6 +44,16 @@ func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regulari
 		SearchPoints: searchPoints,
 		Seed:         seed,
 	})
+}
+
+// boundsOfCoordinates returns those of the domain or the box for the columns that describe the subspace; nil for none.
+func (m *Model) boundsOfCoordinates() *domain.Domain {
+	var intervals []interval.Interval
+	bounds := m.bounds()
+	for _, j := range m.coordinates.Columns(m.Data.Dim) {
+		intervals = append(intervals, bounds.Interval(j))
+	}
+	return domain.New(intervals)
 }
 
 // FindOutliers returns the training rows that are nearest to a wall around their coordinates, whitened by it and the farthest one first,

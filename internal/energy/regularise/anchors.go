@@ -54,6 +54,7 @@ func (t *Terms) describeAnchors() (all anchors) {
 	for i := 0; i < n && t.Prior > 0; i++ {
 		x := make([]float64, t.dim)
 		t.Reference.Draw(stream.Float64, stream.Normal, x)
+		t.fold(x)
 		all.draws = append(all.draws, t.describeAnchor(backend.Single(x)))
 	}
 	return all

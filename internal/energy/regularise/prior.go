@@ -48,10 +48,15 @@ func (t *Terms) pullScores(chosen []anchor, probes []probe) (terms []term) {
 			perSquare = t.Prior / drawsPerStep / (meanSquare + float64(length*length))
 		}
 		direction := a.root.multiply(gaps[i])
-		for _, sign := range []float64{1, -1} {
+		var pair [2]term
+		for k, sign := range []float64{1, -1} {
 			x := floats.AddScaledTo(make([]float64, t.dim), a.x, sign*differenceStep*a.width/length, direction)
-			terms = append(terms, term{x, sign * perSquare * length / differenceStep})
+			pair[k] = term{x, sign * perSquare * length / differenceStep}
 		}
+		if t.Bounds.Outside(pair[0].x) >= 0 || t.Bounds.Outside(pair[1].x) >= 0 {
+			pair = [2]term{{x: a.x}, {x: a.x}}
+		}
+		terms = append(terms, pair[:]...)
 	}
 	return terms
 }

@@ -29,6 +29,9 @@ import (
 type Config struct {
 	// Coordinates are those of the other fields, if the states lie in a subspace. The network and the [Points] have whole states.
 	Coordinates domain.Coordinates
+	// Bounds are those of the coordinates; nil for none. The network is neither called nor trained beyond them: it may not be finite there, or
+	// may repeat the rows, as a periodic one does.
+	Bounds *domain.Domain
 
 	Mixture   *models.NormalMixture // fitted to the rows
 	Reference *models.NormalMixture // of the ladder: the mixture with any defensive components
@@ -135,8 +138,8 @@ func (t *Terms) Step(step int, state []float32, network Network) (Points, error)
 	for _, a := range chosen {
 		x = append(x, a.x...)
 	}
-	for _, s := range searchers {
-		x = append(x, t.unwhiten(s.Z)...)
+	for i := range searchers {
+		x = append(x, t.locate(&searchers[i])...)
 	}
 	probes, err := t.evaluate(x, network)
 	if err != nil {
@@ -156,6 +159,17 @@ func (t *Terms) Step(step int, state []float32, network Network) (Points, error)
 		ofRows[i].weight -= total / float64(len(ofRows))
 	}
 	return t.packTerms(append(terms, raised...), chosen[0].x), nil
+}
+
+// fold wraps or mirrors a point [dim] into the bounds, and reports whether it was outside.
+func (t *Terms) fold(x []float64) (wasOutside bool) {
+	if t.Bounds.Outside(x) < 0 {
+		return false
+	}
+	for j, v := range x {
+		x[j] = t.Bounds.Interval(j).Fold(v)
+	}
+	return true
 }
 
 // evaluate calls the network at points [n·dim].

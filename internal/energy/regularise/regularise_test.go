@@ -7,6 +7,8 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
+	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -95,6 +97,56 @@ func TestTheSearchRaisesOnlyTheValleyToAnOutlier(t *testing.T) {
 		}
 		if raised > 0 != hasValley {
 			t.Errorf("valley %t: %d points were raised", hasValley, raised)
+		}
+	}
+}
+
+// Beyond its bounds, this network repeats the rows along the first axis. That copy is no spurious minimum, but a valley within the bounds is.
+func TestAllPointsStayWithinTheBounds(t *testing.T) {
+	const period = 12
+	copies := func(points []float32) ([]float32, []float32, error) {
+		points = slices.Clone(points)
+		for i := 0; i < len(points); i += testDim {
+			points[i] = float32(math.Remainder(float64(points[i]), period))
+		}
+		return newNetwork(1, false)(points)
+	}
+	for _, tc := range []struct {
+		name     string
+		first    interval.Interval
+		network  Network
+		isRaised bool
+	}{
+		{"copies without bounds", interval.Free(), copies, true},
+		{"copies beyond bounds", interval.Interval{Lo: -period / 2, Hi: period / 2}, copies, false},
+		{"copies beyond a period", interval.Interval{Lo: -period / 2, Hi: period / 2, Periodic: true}, copies, false},
+		{"a valley within bounds", interval.Interval{Lo: -period / 2, Hi: wallRadius / 2}, newNetwork(1, true), true},
+	} {
+		c := newConfig()
+		c.Prior, c.SearchPoints = 0.3, 16
+		c.Bounds = domain.New(append([]interval.Interval{tc.first}, slices.Repeat([]interval.Interval{interval.Free()}, testDim-1)...))
+		check := func(points []float32) {
+			for x := range slices.Chunk(backend.To64(points), testDim) {
+				if c.Bounds.Outside(x) >= 0 {
+					t.Fatalf("%s: %v is outside", tc.name, x)
+				}
+			}
+		}
+		terms := New(c)
+		state, isRaised := make([]float32, terms.StateSize()), false
+		for step := range 200 {
+			points, err := terms.Step(step, state, func(x []float32) ([]float32, []float32, error) {
+				check(x)
+				return tc.network(x)
+			})
+			if err != nil {
+				t.Fatal(err)
+			}
+			check(points.X)
+			isRaised = isRaised || slices.Min(points.Weights[2*terms.numAnchors():]) < 0
+		}
+		if isRaised != tc.isRaised {
+			t.Errorf("%s: raised %t", tc.name, isRaised)
 		}
 	}
 }

@@ -30,7 +30,7 @@ const (
 // searcher is a point of the search.
 type searcher struct {
 	farmass.Descent
-	radius float64 // 0 before it has begun
+	radius float64 // 0 if it is to begin again
 	excess float64 // in nats, at its last step
 }
 
@@ -71,10 +71,17 @@ func (t *Terms) writeSearchers(state []float32, searchers []searcher) {
 	}
 }
 
-// unwhiten returns the state [dim] of a point in the coordinates of the wall.
-func (t *Terms) unwhiten(z []float64) []float64 {
-	x := t.wallRoot.multiply(z)
+// locate returns the point [dim] of a searcher. One beyond a bound is folded back, and goes on from there on another sphere. It gives up if
+// that has brought it among the rows.
+func (t *Terms) locate(s *searcher) []float64 {
+	x := t.wallRoot.multiply(s.Z)
 	floats.Add(x, t.Wall[:t.dim])
+	if t.fold(x) {
+		s.Z = t.Wall.Whiten(x, t.dim)
+		if s.radius = floats.Norm(s.Z, 2); s.radius < t.anchors().inner {
+			s.radius = 0
+		}
+	}
 	return x
 }
 
@@ -99,7 +106,7 @@ func (t *Terms) raiseMinima(searchers []searcher, probes []probe, usual float64)
 	logReferences := t.logReferences(x)
 	for i, p := range probes {
 		s := &searchers[i]
-		if !p.isFinite() {
+		if !p.isFinite() || s.radius == 0 {
 			s.radius = 0
 			terms = append(terms, term{x: p.x})
 			continue
