@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"slices"
 	"strings"
@@ -121,7 +122,7 @@ func undecodable(err error) error {
 	return fmt.Errorf("an unsupported feature of Parquet, or a corrupt file (%w): if other programs read it, %s", err, rewriteParquet)
 }
 
-// parquetRows returns the rows of a file as text.
+// parquetRows returns the rows of a file as text, or as numbers.
 type parquetRows struct {
 	columns []parquetColumn
 
@@ -130,11 +131,21 @@ type parquetRows struct {
 	batch  []parquet.Row
 	left   []parquet.Row // rest of the batch
 	number int           // number of the latest row, from 1
-	cells  []string
+
+	// The cells of the latest row.
+	leaves []*parquetColumn // to which each belongs
+	isFlat bool             // each leaf is one cell
+	stored []parquet.Value
+	texts  []string
+	values []float64
 }
 
 // begin reads the first rows, which show how long the lists are.
 func (p *parquetRows) begin() (tables.Cells, error) {
+	rows := 0
+	for _, group := range p.groups {
+		rows += int(group.NumRows())
+	}
 	if err := p.fill(); err != nil && err != io.EOF {
 		return tables.Cells{}, err
 	}
@@ -149,18 +160,23 @@ func (p *parquetRows) begin() (tables.Cells, error) {
 	var names []string
 	var numbers []bool
 	var index []int
-	for _, c := range p.columns {
+	p.isFlat = true
+	for i, c := range p.columns {
+		p.columns[i].first = len(names)
+		p.isFlat = p.isFlat && c.width == 1 && !c.list && c.of == nil
 		for _, name := range c.names() {
 			if c.index {
 				index = append(index, len(names))
 			}
-			names, numbers = append(names, name), append(numbers, c.number)
+			names, numbers, p.leaves = append(names, name), append(numbers, c.number), append(p.leaves, &p.columns[i])
 		}
 	}
 	if len(names) == 0 {
 		return tables.Cells{}, errors.New("a Parquet file without columns that can be read")
 	}
+	p.stored, p.texts, p.values = make([]parquet.Value, len(names)), make([]string, len(names)), make([]float64, len(names))
 	return tables.Cells{
+		NextValues: p.nextValues, Text: p.text, Rows: max(0, rows),
 		Next: p.next, Numbers: func() []bool { return numbers }, Records: true, Names: names, Index: index,
 		Place: func(row, column int) string {
 			return fmt.Sprintf("row %d, column %s", row, names[min(column, len(names))-1])
@@ -205,19 +221,60 @@ func (p *parquetRows) close() {
 	}
 }
 
-// next gives the cells of the next row. A null is an empty cell.
+// next gives the cells of the next row as text.
 func (p *parquetRows) next() ([]string, error) {
+	if err := p.advance(); err != nil {
+		return nil, err
+	}
+	for i := range p.texts {
+		p.texts[i] = p.text(i)
+	}
+	return p.texts, nil
+}
+
+// text returns a cell of the latest row. A null is an empty cell.
+func (p *parquetRows) text(cell int) string {
+	if p.stored[cell].IsNull() {
+		return ""
+	}
+	return p.leaves[cell].text(p.stored[cell])
+}
+
+// nextValues gives the cells of the next row as numbers; see [tables.Cells].
+func (p *parquetRows) nextValues() ([]float64, error) {
+	if err := p.advance(); err != nil {
+		return nil, err
+	}
+	for i, leaf := range p.leaves {
+		if v := &p.stored[i]; leaf.value != nil && !v.IsNull() {
+			p.values[i] = leaf.value(v)
+		} else {
+			p.values[i] = math.NaN()
+		}
+	}
+	return p.values, nil
+}
+
+// advance makes stored the cells of the next row.
+func (p *parquetRows) advance() (err error) {
 	if len(p.left) == 0 {
 		if err := p.fill(); err != nil {
-			return nil, err
+			return err
 		}
 	}
 	row := p.left[0]
-	p.left, p.number, p.cells = p.left[1:], p.number+1, p.cells[:0]
-	var err error
+	p.left, p.number = p.left[1:], p.number+1
+	if p.isFlat {
+		if len(row) != len(p.leaves) {
+			return fmt.Errorf("row %d: %w", p.number, undecodable(fmt.Errorf("%d values for %d columns", len(row), len(p.leaves))))
+		}
+		p.stored = row
+		return nil
+	}
+	clear(p.stored)
 	var keys []parquet.Value // of the latest map, whose values follow them
 	row.Range(func(i int, values []parquet.Value) bool {
-		c, from := &p.columns[i], len(p.cells)
+		c := &p.columns[i]
 		if c.width == 0 {
 			keys = values
 			return true
@@ -226,7 +283,6 @@ func (p *parquetRows) next() ([]string, error) {
 			err = fmt.Errorf("row %d: column %s has a list of %d values, others have %d: want lists of one length", p.number, c.name, len(values), c.width)
 			return false
 		}
-		p.cells = append(p.cells, make([]string, c.width)...)
 		for k, v := range values {
 			if v.IsNull() {
 				continue
@@ -234,9 +290,9 @@ func (p *parquetRows) next() ([]string, error) {
 			if c.of != nil {
 				k, _ = slices.BinarySearch(c.of.keys, p.columns[c.of.column].text(keys[k]))
 			}
-			p.cells[from+k] = c.text(v)
+			p.stored[c.first+k] = v
 		}
 		return true
 	})
-	return p.cells, err
+	return err
 }

@@ -27,6 +27,8 @@ type parquetColumn struct {
 	index  bool // part of the index of pandas
 	number bool // the values are numbers
 	text   func(parquet.Value) string
+	value  func(*parquet.Value) float64 // see [parquetValue]; nil unless number is set
+	first  int                          // its first cell in a row
 
 	of    *parquetMap // for the values of a map; else nil
 	field string      // if these values are groups, the rest of the name, such as .x
@@ -99,11 +101,14 @@ func (s *parquetSchema) add(c *parquet.Column) error {
 		path = path[:len(path)-1]
 	}
 	leaf := parquetColumn{name: strings.Join(path, "."), list: c.MaxRepetitionLevel() > 0, width: 1, number: isParquetNumber(c.Type()), text: parquetText(c.Type())}
+	if leaf.number {
+		leaf.value = parquetValue(c.Type())
+	}
 	if strings.HasPrefix(leaf.name, "__index_level_") { // pandas uses this name for an unnamed index
 		leaf.name = "index"
 	}
 	if _, is := e.LogicalType.Value.(*format.Float16Type); is { // the library does not know this type, and returns bytes
-		leaf.number, leaf.text = true, halfText
+		leaf.number, leaf.text, leaf.value = true, halfText, halfValue
 	}
 	s.columns = append(s.columns, leaf)
 	return nil

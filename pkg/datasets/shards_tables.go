@@ -265,17 +265,17 @@ func (s *shardPlaces) joinedCells(open func(file string) (tables.Cells, error)) 
 	}
 	all, rows := now, 0
 	all.Numbers = func() []bool { return now.Numbers() }
-	all.Next = func() ([]string, error) {
+	advance := func(read func() error) error {
 		for {
-			row, err := now.Next()
+			err := read()
 			switch file := s.files[len(s.first)-1]; {
 			case err == nil:
 				rows++
-				return row, nil
+				return nil
 			case err != io.EOF:
-				return nil, inFile(file, fmt.Errorf("%s: %w", file, err))
+				return inFile(file, fmt.Errorf("%s: %w", file, err))
 			case len(s.first) == len(s.files):
-				return nil, io.EOF
+				return io.EOF
 			}
 			file := s.files[len(s.first)]
 			s.begin(rows+1, 1)
@@ -283,8 +283,19 @@ func (s *shardPlaces) joinedCells(open func(file string) (tables.Cells, error)) 
 				err = fmt.Errorf("%s: columns %s, %s has %s: want the same in all files", file, listed(now.Names), s.files[0], listed(all.Names))
 			}
 			if err != nil {
-				return nil, inFile(file, err)
+				return inFile(file, err)
 			}
+		}
+	}
+	all.Next = func() (row []string, err error) {
+		err = advance(func() (err error) { row, err = now.Next(); return err })
+		return row, err
+	}
+	if all.NextValues != nil {
+		all.Text = func(field int) string { return now.Text(field) }
+		all.NextValues = func() (row []float64, err error) {
+			err = advance(func() (err error) { row, err = now.NextValues(); return err })
+			return row, err
 		}
 	}
 	return all, nil

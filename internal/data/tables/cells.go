@@ -23,6 +23,13 @@ type Cells struct {
 	Names []string
 	// Index has the columns, from 0 on, that the file declares to be the index of its records. They are only data if a key names them.
 	Index []int
+	// Rows is their number if the file tells it; else 0. It only saves copies.
+	Rows int
+
+	// NextValues is Next for records that are stored as numbers, and may be nil. It gives for each cell the number that its text would be
+	// read as, or NaN if only the text can tell. The slice may be reused. Text then makes the text of a cell of that row, from 0 on.
+	NextValues func() ([]float64, error)
+	Text       func(field int) string
 }
 
 // Untyped returns the cells as a text would have them: without types, and with the names in the first row.
@@ -45,6 +52,9 @@ func (c Cells) Untyped() Cells {
 
 // sampleCells is the number of rows from which the form of a table is found.
 const sampleCells = 5000
+
+// maxReserved limits the numbers for which memory is taken on the word of a file.
+const maxReserved = 1 << 27
 
 // ReadCells reads a table as [Read] does, but infers only what the file does not tell. Options about text (the separator, the encoding)
 // have no effect, and the decimal mark applies only to cells of text. path is the name of the file in errors.
@@ -96,8 +106,12 @@ func ReadCells(c Cells, path string, o Options) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
+	body.data = make([]float64, 0, min(c.Rows, maxReserved/max(1, len(body.columns)))*len(body.columns))
 	rows.seek(h.first)
 	body.stored = rows.numbers
+	if c.NextValues != nil && c.Records && !o.Sheet {
+		rows.spelled, body.unspelled = body.listTextFields(), rows
+	}
 	if err := body.read(rows, t.skipped); err != nil {
 		return nil, err
 	}
@@ -110,6 +124,11 @@ type cellRows struct {
 	kept  [][]string // the sample
 	types [][]bool   // the result of Numbers for each row of the sample
 	row   int        // number of the latest row, from 1 on
+
+	// After the sample, a file with NextValues makes only the text that is needed.
+	spelled []int     // the fields whose text always is; nil if all rows come from Next
+	values  []float64 // of the latest row; nil if it has all its text
+	fields  []string  // of that row; those that were not asked for have the text of an earlier one
 }
 
 // sample keeps the first rows, and returns those that are records or not empty.
@@ -142,12 +161,24 @@ func (c *cellRows) seek(row int) {
 }
 
 // Read implements lines.
-func (c *cellRows) Read() ([]string, error) {
+func (c *cellRows) Read() (_ []string, err error) {
 	c.row++
 	if c.row <= len(c.kept) {
 		return c.kept[c.row-1], nil
 	}
-	return c.Next()
+	if c.spelled == nil {
+		return c.Next()
+	}
+	if c.values, err = c.NextValues(); err != nil {
+		return nil, err
+	}
+	if c.fields == nil {
+		c.fields = make([]string, len(c.values))
+	}
+	for _, field := range c.spelled {
+		c.fields[field] = c.Text(field)
+	}
+	return c.fields, nil
 }
 
 // numbers is Numbers for the latest row of Read.

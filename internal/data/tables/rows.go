@@ -30,25 +30,29 @@ type column struct {
 	known *cells.TimeFormat // that of the rows that were read before, if it is another one; else nil
 }
 
+// isNumeric reports whether the cells of a column mean the numbers that they spell.
+func (c *column) isNumeric() bool { return c.words == nil && c.time == nil && c.unit == "" }
+
 // rows has the rows of a table while they are read.
 type rows struct {
 	*reader
-	head    *head
-	columns []*column
-	data    []float64 // [n, len(columns)], NaN for a missing value
-	n       int
-	needed  int // the smallest number of fields in a row: up to the last column that is read
-	label   *labels
-	telling []int // the fields of columns without numbers: their words tell what a row is
-	sums    []*sumRow
-	footers []footer
-	line    int           // the number of lines above the first record
-	stored  func() []bool // which fields of the latest row are stored as numbers
-	empty   tally         // the lines with only empty cells
-	blank   tally         // those of a sheet since the last row, which only count above another
-	bare    int           // how many of the latest rows are lines of separators alone; for Sheet
-	cut     bool          // some line ended before a column of numbers, as in a file that was cut off
-	ended   bool          // some line ended before a column of words
+	head      *head
+	columns   []*column
+	data      []float64 // [n, len(columns)], NaN for a missing value
+	n         int
+	needed    int // the smallest number of fields in a row: up to the last column that is read
+	label     *labels
+	telling   []int // the fields of columns without numbers: their words tell what a row is
+	sums      []*sumRow
+	footers   []footer
+	line      int           // the number of lines above the first record
+	stored    func() []bool // which fields of the latest row are stored as numbers
+	unspelled *cellRows     // the source, if it may give numbers without their text; else nil
+	empty     tally         // the lines with only empty cells
+	blank     tally         // those of a sheet since the last row, which only count above another
+	bare      int           // how many of the latest rows are lines of separators alone; for Sheet
+	cut       bool          // some line ended before a column of numbers, as in a file that was cut off
+	ended     bool          // some line ended before a column of words
 
 	positions []int // see [Table.Positions]
 
@@ -127,8 +131,12 @@ func (b *rows) readError(err error) error {
 
 // add appends a record as a row.
 func (b *rows) add(r lines, fields []string) error {
+	var values []float64
+	if b.unspelled != nil {
+		values = b.unspelled.values
+	}
 	width := len(fields)
-	for width > 0 && tidy(fields[width-1]) == "" {
+	for values == nil && width > 0 && tidy(fields[width-1]) == "" {
 		width--
 	}
 	lineOf := func() int { line, _ := r.FieldPos(0); return line + b.line }
@@ -166,6 +174,13 @@ func (b *rows) add(r lines, fields []string) error {
 	numbers, at, short := 0, len(b.data), false
 	var fault *refusal
 	for _, c := range b.columns {
+		if values != nil && c.isNumeric() {
+			if v := values[c.field]; b.isUsual(c, v) {
+				b.data, numbers = append(b.data, v), numbers+1
+				continue
+			}
+			fields[c.field] = b.unspelled.Text(c.field)
+		}
 		cell := ""
 		if c.field < len(fields) {
 			cell = fields[c.field]
@@ -377,6 +392,28 @@ func (b *rows) number(c *column, cell string, stored bool) (float64, error) {
 		return 0, errWhole
 	}
 	return v, nil
+}
+
+// isUsual reports whether [rows.number] would take the text of a stored number as it is. It is false for NaN.
+func (b *rows) isUsual(c *column, v float64) bool {
+	return math.Abs(v) <= b.largest && (!c.whole || v == math.Trunc(v)) && (len(b.marked) == 0 || !slices.Contains(b.marked, float32(v)))
+}
+
+// listTextFields returns the fields of records whose text is needed even if they are stored as numbers. It is never nil.
+func (b *rows) listTextFields() []int {
+	fields := []int{}
+	if b.Every {
+		fields = append(fields, b.nameFields...)
+	}
+	for _, c := range b.columns {
+		if !c.isNumeric() {
+			fields = append(fields, c.field)
+		}
+	}
+	if b.label != nil {
+		fields = append(fields, b.label.field)
+	}
+	return fields
 }
 
 // isMarked reports whether a cell is one of the numbers of data.missing_values.
