@@ -26,20 +26,24 @@ const (
 	neighbourShare = 0.03 // of them, the nearest ones; the default of Gu et al. 2019
 )
 
-// OutlierScores returns how much of an outlier each row is under the learner's model of a table, [n]. x [n·dim] has the rows in the units of the data, and
-// energy [n] their energies; a row without an energy gets NaN. The model must have model.transform: auto.
+// OutlierScorer says how much of an outlier rows are under the model of a table. It keeps the rows of the model with which they are compared.
 //
 // A density alone ranks outliers poorly: it is highest on point masses and in narrow clusters, however few rows these have. So the score is
 // the smaller of two p-values among the model's own rows (Tippett's method): that of the distance to measure (the mean squared distance to
 // the nearest 3 % of these rows, in standardised columns; Gu, Akoglu and Rinaldo 2019), and that of the energy, which finds rows that break
 // a tight relation between columns. It is given as −log of the share of those rows that have a smaller one.
-func (e Evaluator) OutlierScores(ctx context.Context, b *backend.Backend, l engine.Learner, x, energy []float64) ([]float64, error) {
+type OutlierScorer struct {
+	evaluator Evaluator
+	known     []float64 // the standardised rows to which distances are measured, [neighbourRows·dim]
+
+	byDistance, byEnergy, byBoth func(float64) float64 // see [surprisal]
+}
+
+// PrepareOutlierScores draws the rows of the learner's model, which must have model.transform: auto. They depend only on it and the seed.
+func (e Evaluator) PrepareOutlierScores(ctx context.Context, b *backend.Backend, l engine.Learner) (*OutlierScorer, error) {
 	dim := e.Data.Dim
 	if e.Table().Transform() == nil {
 		return nil, errors.New("the model has no outlier scores, want one with model.transform: auto; rank by the energy instead")
-	}
-	if len(x) != len(energy)*dim {
-		return nil, fmt.Errorf("%d numbers for %d energies, want rows of %d", len(x), len(energy), dim)
 	}
 	draws := e.drawsOfMixture(drawsInTraining)
 	defer draws.programs.Close()
@@ -63,18 +67,26 @@ func (e Evaluator) OutlierScores(ctx context.Context, b *backend.Backend, l engi
 	if err != nil {
 		return nil, err
 	}
-	scores, err := distancesToMeasure(ctx, e.standardised(x), known, dim)
-	if err != nil {
-		return nil, err
-	}
 	byDistance, byEnergy := surprisal(usualDistance), surprisal(usualEnergy)
 	usual := make([]float64, len(usualEnergy))
 	for i, value := range usualEnergy {
 		usual[i] = max(byDistance(usualDistance[i]), byEnergy(value))
 	}
-	byBoth := surprisal(usual)
+	return &OutlierScorer{e, known, byDistance, byEnergy, surprisal(usual)}, nil
+}
+
+// Score returns the scores [n] of rows x [n·dim] in the units of the data, which have the energies [n]. A row without an energy gets NaN.
+func (s *OutlierScorer) Score(ctx context.Context, x, energy []float64) ([]float64, error) {
+	dim := s.evaluator.Data.Dim
+	if len(x) != len(energy)*dim {
+		return nil, fmt.Errorf("%d numbers for %d energies, want rows of %d", len(x), len(energy), dim)
+	}
+	scores, err := distancesToMeasure(ctx, s.evaluator.standardised(x), s.known, dim)
+	if err != nil {
+		return nil, err
+	}
 	for i, value := range energy {
-		scores[i] = byBoth(max(byDistance(scores[i]), byEnergy(value)))
+		scores[i] = s.byBoth(max(s.byDistance(scores[i]), s.byEnergy(value)))
 	}
 	return scores, nil
 }

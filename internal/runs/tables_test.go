@@ -166,7 +166,11 @@ func TestOutlierScoresFindBothKinds(t *testing.T) {
 		table += strings.ReplaceAll(strings.Trim(fmt.Sprint(row), "[]"), " ", ",") + "\n"
 	}
 	_, run := tableRun(t, table)
-	scores, err := evaluate.New(run.Parts).OutlierScores(t.Context(), run.Backend, run.Trainer, rows, energyAt(t, run, rows...))
+	scorer, err := evaluate.New(run.Parts).PrepareOutlierScores(t.Context(), run.Backend, run.Trainer)
+	if err != nil {
+		t.Fatal(err)
+	}
+	scores, err := scorer.Score(t.Context(), rows, energyAt(t, run, rows...))
 	if err != nil {
 		t.Fatal(err)
 	}

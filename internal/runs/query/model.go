@@ -35,9 +35,10 @@ type Model struct {
 	opened        runs.OpenOptions
 	evaluation    *evaluate.Evaluation // of the run's weights; nil if evaluationErr says why there is none
 	evaluationErr error
-	blend         *evaluate.Blend     // of the run's weights, whether it is the model or not; nil if it is not known
-	solver        *contexts.Solver    // of a conditional model; nil before the first question
-	flow          *flowdensity.Solver // of a flow without contexts; likewise
+	blend         *evaluate.Blend         // of the run's weights, whether it is the model or not; nil if it is not known
+	solver        *contexts.Solver        // of a conditional model; nil before the first question
+	flow          *flowdensity.Solver     // of a flow without contexts; likewise
+	outliers      *evaluate.OutlierScorer // of a table; likewise
 
 	imported  *ask.Model           // nil for a run
 	file      *sampling.FileEnergy // nil unless the imported energy is from a file
@@ -103,6 +104,6 @@ func (m *Model) With(sets []string) (*Model, error) {
 	if run.Parts, err = run.Parts.With(sets); err != nil {
 		return nil, invalid(InvalidOption, "", "%v", err)
 	}
-	changed.run, changed.solver, changed.flow = &run, nil, nil
+	changed.run, changed.solver, changed.flow, changed.outliers = &run, nil, nil, nil
 	return &changed, nil
 }

@@ -20,7 +20,7 @@ func (m *Model) hasOutlierScores() bool {
 	return m.run != nil && m.run.Parts.Config.Model.Transform == "auto"
 }
 
-// outlierScores returns the outlier scores of points with these energies, [n]; see [evaluate.Evaluator.OutlierScores]. A row with missing
+// outlierScores returns the outlier scores of points with these energies, [n]; see [evaluate.OutlierScorer]. A row with missing
 // values gets the mean over its completions, so that only its known cells can make it an outlier.
 func (m *Model) outlierScores(ctx context.Context, points *datasets.Dataset, s *Scores) ([]float64, error) {
 	var incomplete []int
@@ -42,7 +42,14 @@ func (m *Model) outlierScores(ctx context.Context, points *datasets.Dataset, s *
 		}
 		x, energy = slices.Concat(x, completions), slices.Concat(energy, at.Energy)
 	}
-	scores, err := evaluate.New(m.run.Parts).OutlierScores(ctx, m.device, m.run.Trainer, x, energy)
+	if m.outliers == nil {
+		scorer, err := evaluate.New(m.run.Parts).PrepareOutlierScores(ctx, m.device, m.run.Trainer)
+		if err != nil {
+			return nil, err
+		}
+		m.outliers = scorer
+	}
+	scores, err := m.outliers.Score(ctx, x, energy)
 	if err != nil {
 		return nil, err
 	}
