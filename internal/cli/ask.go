@@ -192,9 +192,7 @@ func openWithPoints(cmd console.Call, dir string, e *energyFlags, b backendFlags
 		return nil, nil, console.FlagErrorf("--set, --dim", "work only with --energy and --model; a run has its own model")
 	}
 	if dir == "" {
-		points, err = readPoints(cmd, path, readings, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
-			return datasets.ToScore(data, 0, dir, datasets.View{Flat: true, Gaps: gaps})
-		})
+		points, err = readPoints(cmd, path, readings, nil, readFlatRows(gaps))
 		if err == nil {
 			s, err = openSource(cmd, dir, e, b, points.Dim)
 		}
@@ -204,8 +202,8 @@ func openWithPoints(cmd console.Call, dir string, e *energyFlags, b backendFlags
 		return nil, nil, err
 	}
 	like, array := s.PointSettings(path)
-	points, err = readPointsOr(cmd, path, readings, &like, array, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
-		return s.ReadPoints(data, dir, gaps)
+	points, err = readPointsOr(cmd, path, readings, &like, array, func(f query.RowsFile) (*datasets.Dataset, error) {
+		return s.ReadPoints(f, gaps)
 	})
 	if err != nil {
 		return nil, nil, errors.Join(err, s.close())

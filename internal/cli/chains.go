@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
+	"github.com/kelvin-ebm/kelvin/internal/cli/pipe"
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
@@ -164,7 +165,7 @@ func (s *chainsSession) run() (err error) {
 	if err := s.write(ready); err != nil {
 		return err
 	}
-	return answerAll(s.cmd.Context(), s.cmd, polled(s.cmd.InOrStdin()), func(ctx context.Context, r request) error { return s.write(s.answer(ctx, r)) })
+	return answerAll(s.cmd.Context(), s.cmd, polled(s.cmd.InOrStdin()), func(ctx context.Context, r pipe.Request) error { return s.write(s.answer(ctx, r)) })
 }
 
 // polled returns standard input, if that is a pipe, as a file that Go's poller waits for. After every blocking read the scheduler's monitor
@@ -235,12 +236,12 @@ type chainsAnswer struct {
 	Warnings []string `json:"warnings,omitempty"`
 }
 
-func (s *chainsSession) answer(ctx context.Context, line request) chainsAnswer {
+func (s *chainsSession) answer(ctx context.Context, line pipe.Request) chainsAnswer {
 	var r chainsRequest
 	var result any
-	err := line.err
+	err := line.Err
 	if err == nil {
-		err = json.Unmarshal(line.line, &r)
+		err = json.Unmarshal(line.Line, &r)
 	}
 	if err == nil {
 		result, err = s.do(ctx, r)

@@ -127,6 +127,11 @@ func dataOf(cmd console.Call, path string, sets []string) (*experiment.Config, e
 	if err != nil || rowset.Listed(path) != nil {
 		folder, name = ".", path
 	}
+	return parseDataSection(kind, folder, name, sets)
+}
+
+// parseDataSection returns an experiment with the data section for a file of a kind in a folder. It opens no file.
+func parseDataSection(kind, folder, name string, sets []string) (*experiment.Config, error) {
 	text := fmt.Sprintf("data: {dataset: %s, path: %s}\ntrain: {steps: 1}\n", kind, strconv.Quote(name))
 	cfg, err := experiment.Parse(filepath.Join(folder, "data.yaml"), []byte(text), sets)
 	if err != nil {

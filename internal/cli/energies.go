@@ -93,9 +93,10 @@ func (r *energiesRequest) bind(cmd console.Call) {
 	r.ranking.add(cmd)
 }
 
-// bindSession adds the field for estimators, which must return a number.
+// bindSession adds the field for estimators, which must return a number, and that for the energies which a call of sample has deferred.
 func (r *energiesRequest) bindSession(cmd console.Call) {
 	cmd.Flags().BoolVar(&r.asked.DespiteDoubt, "despite-doubt", false, "give log-probabilities without a reliable log Z, and say so in log_z_doubt")
+	cmd.Flags().BoolVar(&r.asked.OfSamples, "of-samples", false, "the points are samples of a table, which have values in the cells that a rule empties")
 }
 
 func (r *energiesRequest) answer(cmd console.Call) (any, error) { return r.evaluate(cmd) }
@@ -127,7 +128,7 @@ func (r *energiesRequest) evaluate(cmd console.Call) (_ *energySummary, err erro
 	if err != nil {
 		return nil, err
 	}
-	if err := writeScores(r.out, got); err != nil {
+	if err := writeScores(cmd, r.out, got); err != nil {
 		return nil, err
 	}
 	if err := sayUnfit(cmd.ErrOrStderr(), r.points, got); err != nil {
@@ -171,7 +172,7 @@ func (r *energiesRequest) addContexts(cmd console.Call, m *query.Model) (err err
 }
 
 // writeScores writes all results for each row, as a table or as arrays.
-func writeScores(path string, s *query.Scores) error {
+func writeScores(cmd console.Call, path string, s *query.Scores) error {
 	file, n := s.Scores, len(s.Energy)
 	add := func(name string, column any) {
 		file.More = append(file.More, datasets.Array{Name: name, Shape: []int{n}, Data: column})
@@ -224,6 +225,9 @@ func writeScores(path string, s *query.Scores) error {
 			add("p_"+name, column)
 		}
 	}
+	if findPipe(cmd, path) != nil {
+		return writeArrays(cmd, path, file.ListArrays())
+	}
 	return file.Write(path)
 }
 
@@ -233,16 +237,23 @@ func readPoints(cmd console.Call, path string, readings []string, like *datasets
 	return readPointsOr(cmd, path, readings, like, "x", read)
 }
 
-// A pointsReader reads a file as a data section says; relative paths start at dir.
-type pointsReader = func(data datasets.Config, dir string) (*datasets.Dataset, error)
+// A pointsReader reads the rows of a file.
+type pointsReader = func(query.RowsFile) (*datasets.Dataset, error)
+
+// readFlatRows is the pointsReader for vectors that belong to no run. gaps is that of [datasets.View].
+func readFlatRows(gaps string) pointsReader {
+	return func(f query.RowsFile) (*datasets.Dataset, error) {
+		return datasets.ToScore(f.Data, 0, f.Dir, datasets.View{Flat: true, Gaps: gaps, Content: f.Content})
+	}
+}
 
 // readPointsOr is readPoints with the array that is taken from an npz file with several.
 func readPointsOr(cmd console.Call, path string, readings []string, like *datasets.Config, array string, read pointsReader) (*datasets.Dataset, error) {
-	cfg, err := dataOf(cmd, path, readings)
+	file, err := locateRows(cmd, path, readings)
 	if err != nil {
 		return nil, err
 	}
-	sections := []datasets.Config{cfg.Data}
+	sections := []datasets.Config{file.Data}
 	if own := &sections[0]; own.Dataset == "npz" && own.Array == "" {
 		names, err := datasets.ArrayNames(path)
 		if err != nil {
@@ -252,22 +263,22 @@ func readPointsOr(cmd console.Call, path string, readings []string, like *datase
 			own.Array = array
 		}
 	}
-	if like != nil && like.Dataset == cfg.Data.Dataset && len(readings) == len(encodingAmong(readings)) {
+	if like != nil && like.Dataset == file.Data.Dataset && len(readings) == len(encodingAmong(readings)) {
 		as := *like
-		as.Path = cfg.Data.Path
+		as.Path = file.Data.Path
 		if len(readings) > 0 {
-			as.Encoding = cfg.Data.Encoding
+			as.Encoding = file.Data.Encoding
 		} else if as.Encoding != "" { // It is that of the run's own file. Others, such as its samples, may be UTF-8.
 			as.Encoding = "utf-8"
 		}
 		sections = slices.Insert(sections, 0, as)
 	}
 	var last error // the error with detected settings is the most useful one
-	for _, section := range sections {
-		d, err := read(section, cfg.Dir)
+	for _, file.Data = range sections {
+		d, err := read(file)
 		if _, unread := errors.AsType[*usertext.Error](err); unread && len(sections) > 1 && len(readings) == 0 && like.Encoding != "" {
-			section.Encoding = like.Encoding
-			d, err = read(section, cfg.Dir)
+			file.Data.Encoding = like.Encoding
+			d, err = read(file)
 		}
 		if _, unread := errors.AsType[*usertext.Error](err); unread && cmd.Flags().Lookup("read") != nil {
 			err = fmt.Errorf("%w; for this file use --read encoding=NAME", err)

@@ -34,6 +34,9 @@ func (r *rankingFlags) read(cmd console.Call, path string, readings []string) er
 	if err := r.to.read(cmd); err != nil || r.labels == "" {
 		return err
 	}
+	if findSent(cmd, path) != nil {
+		return console.FlagErrorf("--labels", "works only with a file on a disk, and %s came through the pipe: leave it out", path)
+	}
 	cfg, err := dataOf(cmd, path, readings)
 	if err != nil {
 		return err

@@ -81,7 +81,7 @@ func (r *contactsRequest) rank(cmd console.Call) (_ *contactsSummary, err error)
 		rows = append(rows, []string{strconv.Itoa(c.Columns[0] + 1), strconv.Itoa(c.Columns[1] + 1), fmt.Sprintf("%.6g", c.Score), c.Residues[0], c.Residues[1], fmt.Sprint(c.Distance)})
 	}
 	summary := &contactsSummary{Reference: got.Reference, Numbering: got.Numbering, Pairs: len(got.Pairs), Precision: got.Precision, Notes: got.Notes, Out: r.out}
-	return summary, writeRecords(r.out, nil, rows, ',')
+	return summary, writeTable(cmd, r.out, rows)
 }
 
 type contactsSummary struct {

@@ -63,8 +63,12 @@ func (r *mutantsRequest) bindSession(cmd console.Call) {
 func (r *mutantsRequest) answer(cmd console.Call) (any, error) { return r.score(cmd) }
 
 // readResidueTable reads a table of mutants or distances, and prints its notes.
-func readResidueTable(cmd console.Call, path string) (*residues.Table, error) {
-	t, err := residues.ReadTable(path, "")
+func readResidueTable(cmd console.Call, path string) (t *residues.Table, err error) {
+	if content := findSent(cmd, path); content != nil {
+		t, err = residues.DecodeTable(path, content, "")
+	} else {
+		t, err = residues.ReadTable(path, "")
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +129,7 @@ func (r *mutantsRequest) score(cmd console.Call) (_ *mutantsSummary, err error) 
 	if err := r.figure.save(func() (*plots.Figure, error) { return got.Figure(cmd.Context()) }); err != nil {
 		return nil, err
 	}
-	return r.summarise(t, got), writeRecords(r.out, nil, mutantRecords(t, got.Mutants), ',')
+	return r.summarise(t, got), writeTable(cmd, r.out, mutantRecords(t, got.Mutants))
 }
 
 // mutantRecords returns the table with its header and the columns of the scores.

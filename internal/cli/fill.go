@@ -112,7 +112,7 @@ func (r *fillRequest) fill(cmd console.Call) (_ *fillSummary, err error) {
 	if bar.done(); err != nil {
 		return nil, err
 	}
-	if err := job.write(r.out); err != nil {
+	if err := job.write(cmd, r.out); err != nil {
 		return nil, err
 	}
 	summary := job.summarise(r.out)
@@ -130,9 +130,7 @@ func (r *fillRequest) readMask(cmd console.Call) (*datasets.Dataset, error) {
 	if r.mask == "" {
 		return nil, nil
 	}
-	mask, err := readPoints(cmd, r.mask, nil, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
-		return datasets.ToScore(data, 0, dir, datasets.View{Flat: true})
-	})
+	mask, err := readPoints(cmd, r.mask, nil, nil, readFlatRows(""))
 	if err != nil {
 		return nil, advice.Flagf("--mask", "%w", err)
 	}

@@ -18,12 +18,13 @@ import (
 // This file writes the results of fill.
 
 // write writes the filled rows in the format that the name says.
-func (f *filling) write(path string) error {
-	format, s := console.FormatOf(path), f.sheet()
-	switch {
-	case format == "npz" || format == "" && f.points.Sheet == nil:
-		return runs.WriteArrays(path, f.arrays())
-	case format != "parquet" && s.Text != nil && f.Lower == nil && f.Draws == nil:
+func (f *filling) write(cmd console.Call, path string) error {
+	format := console.FormatOf(path)
+	if format == "npz" || format == "" && f.points.Sheet == nil || findPipe(cmd, path) != nil {
+		return writeArrays(cmd, path, f.arrays())
+	}
+	s := f.sheet()
+	if format != "parquet" && s.Text != nil && f.Lower == nil && f.Draws == nil {
 		filled := map[cells.Cell]string{}
 		for i, row := range f.Rows {
 			for j, v := range row {

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
-	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -99,11 +98,11 @@ func (r *predictRequest) predict(cmd console.Call) (_ *predictSummary, err error
 	if err != nil {
 		return nil, err
 	}
-	write := writePredictionTable
-	if console.FormatOf(r.out) == "npz" {
-		write = writePredictionArrays
+	summary := &predictSummary{summariseContexts(console.CallerOf(cmd), got.Integrals, x), r.out}
+	if console.FormatOf(r.out) == "npz" || findPipe(cmd, r.out) != nil {
+		return summary, writeArrays(cmd, r.out, listPredictionArrays(got, asked.Levels, s.TargetNames()))
 	}
-	return &predictSummary{summariseContexts(console.CallerOf(cmd), got.Integrals, x), r.out}, write(r.out, got, asked.Levels, s.TargetNames())
+	return summary, writePredictionTable(r.out, got, asked.Levels, s.TargetNames())
 }
 
 // summaries returns the results that have one value for each column of y, by their names; without those that the model lacks.
@@ -114,7 +113,7 @@ func summaries(p *query.Prediction) (names []string, values [][]float64) {
 	return append(names, "mean", "std"), append(values, p.Mean, p.Std)
 }
 
-func writePredictionArrays(path string, p *query.Prediction, levels []float64, columns []string) error {
+func listPredictionArrays(p *query.Prediction, levels []float64, columns []string) []datasets.Array {
 	n := len(p.LogZ)
 	arrays := append(integralArrays(p.Integrals), datasets.Array{Name: "columns", Shape: []int{p.Dim}, Data: columns})
 	names, values := summaries(p)
@@ -125,7 +124,7 @@ func writePredictionArrays(path string, p *query.Prediction, levels []float64, c
 		arrays = append(arrays, datasets.Array{Name: "levels", Shape: []int{len(levels)}, Data: levels},
 			datasets.Array{Name: "quantiles", Shape: []int{n, len(levels), p.Dim}, Data: p.Quantiles})
 	}
-	return runs.WriteArrays(path, arrays)
+	return arrays
 }
 
 func writePredictionTable(path string, p *query.Prediction, levels []float64, columns []string) error {

@@ -168,7 +168,7 @@ func (r *probeRequest) writeRows(file string) error {
 
 // withholdUnused writes over the table of an experiment, which the Python package has made of a data frame.
 func (r *probeRequest) withholdUnused(cmd console.Call, file string) error {
-	cfg, _, err := r.loading.Load(sessionCall{cmd.Context(), cmd.Flags(), io.Discard}, file, nil)
+	cfg, _, err := r.loading.Load(sessionCall{ctx: cmd.Context(), flags: cmd.Flags(), notes: io.Discard}, file, nil)
 	if err != nil {
 		return console.WriteJSON(cmd.OutOrStdout(), []string{}) // The training reports it, with the advice for its task.
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
+	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -41,8 +42,8 @@ func (r *referenceFlags) apply(cmd console.Call, e *energyOf, o *sampling.Sample
 		if given("reference-mean") || given("reference-std") {
 			return console.FlagErrorf("--reference", "has mean and deviation, leave out --reference-mean and --reference-std")
 		}
-		points, err := readPoints(cmd, r.file, nil, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
-			return datasets.WholeFor(data, 0, dir, datasets.View{Flat: true})
+		points, err := readPoints(cmd, r.file, nil, nil, func(f query.RowsFile) (*datasets.Dataset, error) {
+			return datasets.WholeFor(f.Data, 0, f.Dir, datasets.View{Flat: true, Content: f.Content})
 		})
 		if err != nil {
 			return err

@@ -29,6 +29,7 @@ type sampleRequest struct {
 	invariance, raw, quick, missing       bool
 	complete                              bool // --missing=false
 	trajectoryIfAny                       bool // of a session
+	hasDeferred                           bool // the samples went to the pipe without their energies
 	options                               sampling.SampleOptions
 	energy                                energyFlags
 	ladder                                ladderFlags
@@ -226,7 +227,8 @@ func (r *sampleRequest) answer(cmd console.Call) (any, error) {
 	return struct {
 		Event string `json:"event"`
 		drawnStates
-	}{"samples", drawn}, err
+		HasDeferred bool `json:"energies_deferred,omitempty"`
+	}{"samples", drawn, r.hasDeferred}, err
 }
 
 // draw writes the samples and prints what is known about them. With several temperatures, the result is that of the last.
@@ -244,6 +246,8 @@ func (r *sampleRequest) draw(cmd console.Call) (drawnStates, error) {
 		return r.drawConditional(cmd, show)
 	case r.dir != "":
 		return r.drawRun(cmd, show)
+	case findPipe(cmd, r.out) != nil:
+		return drawnStates{}, console.FlagErrorf("--out", "%s works only with --run or --given, want the path of an npz file", r.out)
 	}
 	of, s, err := r.ofEnergy(cmd)
 	if err != nil {

@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
-	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -56,7 +55,7 @@ func (r *sampleRequest) drawForContexts(cmd console.Call) (drawn drawnStates, er
 		return drawn, err
 	}
 	out, summary := r.outFile(), summariseContexts(console.CallerOf(cmd), got.Integrals, x)
-	if err := writeContextSamples(out, got, s.TargetNames()); err != nil {
+	if err := writeContextSamples(cmd, out, got, s.TargetNames()); err != nil {
 		return drawn, err
 	}
 	drawn = drawnStates{Samples: len(got.Samples) / got.Dim, Out: out, Verdict: summary.Verdict, Status: summary.Status, Mixes: len(got.Unreliable) == 0, Contexts: &summary}
@@ -68,12 +67,12 @@ func (r *sampleRequest) drawForContexts(cmd console.Call) (drawn drawnStates, er
 }
 
 // writeContextSamples writes a table with the row of each sample's context, or an npz file with x [contexts, samples, dim].
-func writeContextSamples(path string, p *query.Prediction, columns []string) error {
+func writeContextSamples(cmd console.Call, path string, p *query.Prediction, columns []string) error {
 	n := len(p.LogZ)
 	each := len(p.Samples) / (n * p.Dim)
 	if console.FormatOf(path) != "csv" {
 		arrays := []datasets.Array{{Name: "x", Shape: []int{n, each, p.Dim}, Data: p.Samples}, {Name: "columns", Shape: []int{p.Dim}, Data: columns}}
-		return runs.WriteArrays(path, append(arrays, integralArrays(p.Integrals)...))
+		return writeArrays(cmd, path, append(arrays, integralArrays(p.Integrals)...))
 	}
 	var records [][]string
 	for sample := range slices.Chunk(p.Samples, p.Dim) {

@@ -114,7 +114,7 @@ func (r *sampleRequest) drawConditional(cmd console.Call, show display.ProgressO
 	if len(got.Rows) == 0 {
 		return drawn, interrupted(got.Tempering)
 	}
-	if err := r.writeConditional(out, got); err != nil {
+	if err := r.writeConditional(cmd, out, got); err != nil {
 		return drawn, err
 	}
 	name, about, conditions := r.product.name(s.Name()), "", slices.Clone(r.given)
@@ -174,7 +174,7 @@ func logZOfConditional(s *query.Conditional, product bool) string {
 }
 
 // writeConditional writes samples in the format that the name says.
-func (r *sampleRequest) writeConditional(path string, s *query.Conditional) error {
+func (r *sampleRequest) writeConditional(cmd console.Call, path string, s *query.Conditional) error {
 	m, given, class := s.Density, s.Given, s.Class
 	cells, n := m.Cells(), len(s.Rows)
 	table := m.Table(s.Rows, s.Conditioned())
@@ -220,5 +220,5 @@ func (r *sampleRequest) writeConditional(path string, s *query.Conditional) erro
 		}
 		arrays = append(arrays, datasets.Array{Name: "chain", Shape: []int{n}, Data: chain})
 	}
-	return runs.WriteArrays(path, arrays)
+	return writeArrays(cmd, path, arrays)
 }

@@ -21,7 +21,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -167,9 +166,7 @@ func rowsIn(cmd console.Call, path string, dim int) ([]float64, error) {
 	if path == "" {
 		return nil, nil
 	}
-	points, err := readPoints(cmd, path, nil, nil, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
-		return datasets.ToScore(data, 0, dir, datasets.View{Flat: true})
-	})
+	points, err := readPoints(cmd, path, nil, nil, readFlatRows(""))
 	if err != nil {
 		return nil, err
 	}

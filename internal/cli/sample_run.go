@@ -113,7 +113,7 @@ func (r *sampleRequest) drawRun(cmd console.Call, show display.ProgressOptions) 
 	n := len(x.X) / s.Dim()
 	out := "nowhere"
 	if n > 0 {
-		if out, err = r.writeRunSamples(got); err != nil {
+		if out, err = r.writeRunSamples(cmd, got); err != nil {
 			return drawn, err
 		}
 	}
@@ -137,7 +137,7 @@ func (r *sampleRequest) drawRun(cmd console.Call, show display.ProgressOptions) 
 }
 
 // writeRunSamples writes the samples and their figure, and returns where the samples are.
-func (r *sampleRequest) writeRunSamples(got *query.Samples) (out string, err error) {
+func (r *sampleRequest) writeRunSamples(cmd console.Call, got *query.Samples) (out string, err error) {
 	run, x := got.Run, got.States
 	if r.png != "" && r.out == "" {
 		out = r.png // they were written while they were drawn
@@ -145,7 +145,13 @@ func (r *sampleRequest) writeRunSamples(got *query.Samples) (out string, err err
 		if out, x.Missing = r.outFile(), r.missing; r.complete {
 			x = model.Completed(x)
 		}
-		if err := run.WriteSamples(out, x); err != nil {
+		if to := findPipe(cmd, out); to != nil {
+			r.hasDeferred = run.Parts.Kind() == model.Table && run.Parts.Table().Transform() != nil // Its energies take longer than its samples.
+			to.arrays, _, err = run.Parts.SampleWriter().ListArrays(x, run.Trainer, !r.hasDeferred)
+		} else {
+			err = run.WriteSamples(out, x)
+		}
+		if err != nil {
 			return "", err
 		}
 	}

@@ -13,8 +13,8 @@ func readStarts(cmd console.Call, m *query.Model, value string) (query.Starts, e
 	if value == "" || value == query.StartsData || value == query.StartsReference || value == query.StartsSubfamilies {
 		return query.Starts{Named: value}, nil
 	}
-	rows, err := readPoints(cmd, value, nil, &m.Run().Parts.Config.Data, func(data datasets.Config, dir string) (*datasets.Dataset, error) {
-		return m.ReadPoints(data, dir, "known")
+	rows, err := readPoints(cmd, value, nil, &m.Run().Parts.Config.Data, func(f query.RowsFile) (*datasets.Dataset, error) {
+		return m.ReadPoints(f, "known")
 	})
 	return query.Starts{Rows: rows}, err
 }

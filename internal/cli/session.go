@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
+	"github.com/kelvin-ebm/kelvin/internal/cli/pipe"
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
@@ -24,14 +25,15 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
 const (
 	sessionName = "session"
-	// maxRequestBytes limits the size of a request in bytes, maxSamplesPerRequest its number of samples.
-	maxRequestBytes, maxSamplesPerRequest = 1 << 20, 10_000_000
+	// maxSamplesPerRequest limits the number of samples that a request asks for.
+	maxSamplesPerRequest = 10_000_000
 )
 
 // kept is what a session keeps open between requests: a run, or an energy from a file.
@@ -42,6 +44,8 @@ type kept struct {
 	model    *sampling.FileEnergy // nil for a run
 	points   *engine.Evaluator    // of the model
 	programs *engine.Programs     // compiled programs for sampling
+	// sections has how sent files are read by default, by their format. Finding that takes longer than the energy of a row.
+	sections map[string]datasets.Config
 }
 
 type keptKey struct{}
@@ -60,8 +64,7 @@ func newSessionCommand() *cobra.Command {
 		Use:   sessionName + " --run DIR | --model FILE",
 		Short: "Answer requests of another program about one model",
 		Long: `Keep a model on the device and answer requests of another program. Each line of standard input is a request, and each line
-of standard output an answer, both JSON objects. Arrays are in files. The calls are commands, and their fields are the
-flags, with _ instead of -:
+of standard output an answer, both JSON objects. The calls are commands, and their fields are the flags, with _ instead of -:
 
   {"id": 1, "call": "energy", "points": "x.npy", "gradient": true, "out": "e.npz"}    as coordinator energies
   {"id": 2, "call": "sample", "samples": 1000, "seed": 7, "out": "s.npz"}              as coordinator sample
@@ -73,7 +76,11 @@ flags, with _ instead of -:
 
 An answer has the id and either result or error; the session continues after an error. The first line says that the model is
 ready. Requests are answered one after another, until standard input ends. A request can have at most 1 MiB and ask for at
-most 10 million samples.`,
+most 10 million samples.
+
+Files may come through the pipe instead: before the request, each as a line @NAME LENGTH and so many bytes, at most 16 files and
+16 GiB. Rows are .npy, .jsonl or .fasta, and the tables of mutants and contacts .csv. With "out": "-" the answer lists its arrays
+with name, dtype and shape, and their bytes follow its line; those of dtype str are in text instead.`,
 		Example: `  coordinator session --run runs/two-moons < requests.jsonl
   coordinator session --model energy.onnx --dim 3 < requests.jsonl`,
 		Args: console.NoArgs,
@@ -92,7 +99,7 @@ most 10 million samples.`,
 		if dir != "" && (energy.dim != 0 || energy.sets != nil) {
 			return console.FlagErrorf("--dim, --set", "work only with --model; a run has its own model")
 		}
-		s := &session{cmd: cmd, out: cmd.OutOrStdout(), source: "run", path: dir}
+		s := &session{cmd: cmd, out: bufio.NewWriter(usertext.Unguard(cmd.OutOrStdout())), source: "run", path: dir}
 		var free func() error
 		if dir != "" {
 			s.kept, free, err = keepRun(cmd, dir, b)
@@ -104,7 +111,8 @@ most 10 million samples.`,
 			return err
 		}
 		defer func() { err = errors.Join(err, free()) }()
-		return s.serve(cmd.Context(), cmd.InOrStdin())
+		s.sections = map[string]datasets.Config{}
+		return s.serve(cmd.Context(), polled(cmd.InOrStdin()))
 	}
 	return cmd
 }
@@ -155,7 +163,7 @@ func keepModel(cmd *cobra.Command, e *energyFlags, b backendFlags) (*kept, func(
 type session struct {
 	*kept
 	cmd *cobra.Command
-	out io.Writer
+	out *bufio.Writer
 	// source is the flag that named the model, run or model, and path its value.
 	source, path string
 }
@@ -167,6 +175,8 @@ type ready struct {
 	Dim     int    `json:"dim"`
 	Backend string `json:"backend"`
 	Version string `json:"version"`
+	// Step is that of a run's weights.
+	Step int `json:"step,omitempty"`
 	// Shape is that of a run's rows, and Columns are their names as a file has them, if they have any.
 	Shape   []int    `json:"shape,omitempty"`
 	Columns []string `json:"columns,omitempty"`
@@ -191,6 +201,9 @@ type answer struct {
 	ID     json.RawMessage `json:"id"` // null if the request had no readable id
 	Result json.RawMessage `json:"result,omitempty"`
 	Error  *failure        `json:"error,omitempty"`
+	// Arrays describes the arrays, which follow the line.
+	Arrays []pipe.Description `json:"arrays,omitempty"`
+	arrays []datasets.Array
 }
 
 func (s *session) serve(ctx context.Context, in io.Reader) error {
@@ -200,25 +213,29 @@ func (s *session) serve(ctx context.Context, in io.Reader) error {
 	}
 	if s.run != nil {
 		first.Flow = s.asked.DescribeFlow()
-		first.Name, first.Dim = s.run.Parts.Config.Name, s.run.Parts.Data.Dim
+		first.Name, first.Dim, first.Step = s.run.Parts.Config.Name, s.run.Parts.Data.Dim, s.run.Trainer.Step()
 		first.Shape, first.Columns = s.run.Parts.Data.Shape, datasets.FileColumns(s.run.Parts.Data.Columns, s.run.Parts.Data.Categories)
 	} else {
 		first.Name, first.Dim = s.model.Name, s.model.Energy.Dim()
 	}
-	if err := s.write(first); err != nil {
+	if err := s.write(first, nil); err != nil {
 		return err
 	}
-	return answerAll(ctx, s.cmd, in, func(ctx context.Context, r request) error { return s.write(s.answer(ctx, r)) })
+	return answerAll(ctx, s.cmd, in, func(ctx context.Context, r pipe.Request) error {
+		a := s.answer(ctx, r)
+		return s.write(a, a.arrays)
+	})
 }
 
-// answerAll calls answer for one request after another, until the input or ctx ends. Its error means that the reader has ended.
-func answerAll(ctx context.Context, cmd console.Call, in io.Reader, answer func(context.Context, request) error) error {
+// answerAll calls answer for one request after another, until the input or ctx ends. Its error means that the reader has ended, or
+// that the input cannot be divided into requests.
+func answerAll(ctx context.Context, cmd console.Call, in io.Reader, answer func(context.Context, pipe.Request) error) error {
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
-	lines := make(chan request)
+	lines := make(chan pipe.Request)
 	go func() {
 		defer close(lines)
-		read(ctx, in, lines)
+		forwardRequests(ctx, in, lines)
 		if with, _ := cmd.Flags().GetBool("end-with-parent"); with { // cancel the running work
 			end(errParent)
 		}
@@ -234,42 +251,31 @@ func answerAll(ctx context.Context, cmd console.Call, in io.Reader, answer func(
 			if err := answer(ctx, r); err != nil {
 				return err
 			}
+			if errors.Is(r.Err, pipe.ErrOutOfStep) {
+				return r.Err
+			}
 		}
 	}
 }
 
-func (s *session) write(object any) error {
+func (s *session) write(object any, arrays []datasets.Array) error {
 	raw, err := json.Marshal(object)
 	if err != nil {
 		return err
 	}
-	return console.Printf(s.out, "%s\n", raw)
+	return pipe.WriteAnswer(s.out, usertext.Printable(string(raw)), arrays)
 }
 
-// request is a line of standard input, or an error.
-type request struct {
-	line []byte
-	err  error
-}
-
-// read sends lines to the channel until the input ends. Lines that are too long are skipped.
-func read(ctx context.Context, in io.Reader, lines chan<- request) {
-	r := bufio.NewReaderSize(in, maxRequestBytes)
-	for {
-		line, err := r.ReadSlice('\n')
-		next := request{line: bytes.Clone(bytes.TrimSpace(line))}
-		for errors.Is(err, bufio.ErrBufferFull) {
-			next = request{err: console.UsageErrorf("a request of more than %d KiB: send arrays as files", maxRequestBytes>>10)}
-			_, err = r.ReadSlice('\n')
+// forwardRequests sends the requests of the input to the channel until one of the input and ctx ends.
+func forwardRequests(ctx context.Context, in io.Reader, to chan<- pipe.Request) {
+	requests := pipe.NewReader(in)
+	for r, ok := requests.Read(); ok; r, ok = requests.Read() {
+		if r.Err != nil {
+			r.Err = console.UsageError{Err: r.Err}
 		}
-		if len(next.line) > 0 || next.err != nil {
-			select {
-			case lines <- next:
-			case <-ctx.Done():
-				return
-			}
-		}
-		if err != nil {
+		select {
+		case to <- r:
+		case <-ctx.Done():
 			return
 		}
 	}
@@ -301,7 +307,7 @@ var operations = map[string]func() operation{
 // given lists the flags that the session has already, or that have no meaning in it.
 var given = []string{"run", "model", "energy", "params", "dim", "backend", "no_install", "events", "output", "help", "invariance_test"}
 
-func (s *session) answer(ctx context.Context, r request) (a answer) {
+func (s *session) answer(ctx context.Context, r pipe.Request) (a answer) {
 	caller := console.CallerOf(s.cmd)
 	fail := func(err error) answer {
 		one := failures(s.cmd, caller, err)[0]
@@ -313,14 +319,14 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 			a = fail(fmt.Errorf("internal: %v", r))
 		}
 	}()
-	if r.err != nil {
-		return fail(r.err)
+	if r.Err != nil {
+		return fail(r.Err)
 	}
 	var fields map[string]any
-	d := json.NewDecoder(bytes.NewReader(r.line))
+	d := json.NewDecoder(bytes.NewReader(r.Line))
 	d.UseNumber()
 	if err := d.Decode(&fields); err != nil || fields == nil || d.More() {
-		return fail(console.UsageErrorf("%.60q is not a JSON object: give a line such as {\"id\": 1, \"call\": \"sample\", \"samples\": 100, \"out\": \"s.npz\"}", r.line))
+		return fail(console.UsageErrorf("%.60q is not a JSON object: give a line such as {\"id\": 1, \"call\": \"sample\", \"samples\": 100, \"out\": \"s.npz\"}", r.Line))
 	}
 	if id, has := fields["id"]; has {
 		a.ID, _ = json.Marshal(id)
@@ -331,7 +337,7 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 		return fail(console.UsageErrorf("call: %q, want %s", name, console.OneOf(slices.Sorted(maps.Keys(operations)))))
 	}
 	op := newOperation()
-	asked := sessionCall{context.WithValue(ctx, keptKey{}, s.kept), pflag.NewFlagSet(name, pflag.ContinueOnError), s.cmd.ErrOrStderr()}
+	asked := sessionCall{context.WithValue(ctx, keptKey{}, s.kept), pflag.NewFlagSet(name, pflag.ContinueOnError), s.cmd.ErrOrStderr(), &piped{files: r.Files}}
 	op.bind(asked)
 	if more, has := op.(withSessionFields); has {
 		more.bindSession(asked)
@@ -350,6 +356,10 @@ func (s *session) answer(ctx context.Context, r request) (a answer) {
 	}
 	if err == nil {
 		a.Result, err = json.Marshal(result)
+	}
+	if err == nil {
+		a.arrays = asked.piped.arrays
+		a.Arrays, err = pipe.Describe(a.arrays)
 	}
 	if err != nil {
 		return fail(err)

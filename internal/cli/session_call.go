@@ -15,6 +15,7 @@ type sessionCall struct {
 	ctx   context.Context
 	flags *pflag.FlagSet
 	notes io.Writer
+	piped *piped // nil outside of a session
 }
 
 func (c sessionCall) Context() context.Context { return c.ctx }

@@ -22,7 +22,7 @@ type Scores struct {
 	Names   []string       // [n] names of the rows; nil if the file has none
 	Columns []string       // [dim] names of the coordinates; nil if they have none
 	Unfit   map[int]string // why a row has no energy, by its number from 0 on
-	Outlier []float64      // [n] outlier scores, see [Evaluator.OutlierScores]; nil unless requested
+	Outlier []float64      // [n] outlier scores, see [OutlierScorer]; nil unless requested
 	// More has further results for each row, [n] each, of float64, int32 or text. Files have them after the others.
 	More []datasets.Array
 }
@@ -80,9 +80,9 @@ func (s *Scores) Name(i int) string {
 	return strconv.Itoa(i + 1)
 }
 
-// arrays returns energy [n] and score [n, dim] as arrays for an npz file, with name [n] if the rows have names, and note [n] if some have
+// ListArrays returns energy [n] and score [n, dim] as arrays for an npz file, with name [n] if the rows have names, and note [n] if some have
 // no energy.
-func (s *Scores) arrays() []datasets.Array {
+func (s *Scores) ListArrays() []datasets.Array {
 	out, n := s.PointEnergies.Arrays(), len(s.Energy)
 	if s.Outlier != nil {
 		out = append(out, datasets.Array{Name: "outlier_score", Shape: []int{n}, Data: s.Outlier})
@@ -102,7 +102,7 @@ func (s *Scores) arrays() []datasets.Array {
 
 // Write writes the scores to a file: as a table if its name ends in .csv, else as npz. After an error there is no new file.
 func (s *Scores) Write(path string) error {
-	fill := func(w io.Writer) error { return datasets.WriteNPZ(w, s.arrays()) }
+	fill := func(w io.Writer) error { return datasets.WriteNPZ(w, s.ListArrays()) }
 	if model.HasEnding(path, ".csv") {
 		fill = s.writeTable
 	}

@@ -25,15 +25,16 @@ func (sw SampleWriter) Write(path string, s *Samples, l engine.Learner) error {
 	case HasEnding(path, ".csv") || HasEnding(path, ".parquet"):
 		return sw.WriteTable(path, s)
 	}
-	arrays, note, err := sw.listArrays(s, l)
+	arrays, note, err := sw.ListArrays(s, l, true)
 	if err != nil {
 		return err
 	}
 	return files.StreamAtomic(path, 0o666, func(w io.Writer) error { return datasets.WriteNotedNPZ(w, arrays, note) })
 }
 
-// listArrays returns the arrays of an npz file of samples, as docs/runs.md lists them, and the comment of the file.
-func (sw SampleWriter) listArrays(s *Samples, l engine.Learner) (arrays []datasets.Array, note string, err error) {
+// ListArrays returns the arrays of an npz file of samples, as docs/runs.md lists them, and the comment of the file. Unless withEnergies is
+// set, no energy is computed, and those arrays are left out.
+func (sw SampleWriter) ListArrays(s *Samples, l engine.Learner, withEnergies bool) (arrays []datasets.Array, note string, err error) {
 	m := sw.model
 	recipe, dim, scaling := m.recipe(), m.Data.Dim, m.Constants().Data
 	if s.isNoise {
@@ -50,9 +51,11 @@ func (sw SampleWriter) listArrays(s *Samples, l engine.Learner) (arrays []datase
 		}
 		return m.inUnits(x, points)
 	}
-	energy, err := encoding.sampleEnergies(l, s.X, s.points)
-	if err != nil && !errors.Is(err, engine.ErrNoEnergy) {
-		return nil, "", err
+	var energy []float64
+	if withEnergies {
+		if energy, err = encoding.sampleEnergies(l, s.X, s.points); err != nil && !errors.Is(err, engine.ErrNoEnergy) {
+			return nil, "", err
+		}
 	}
 	arrays = sampling.StateArrays(inUnits(s.X, s.points), len(s.X)/dim, dim, energy, s.Chains)
 	note = fmt.Sprintf("%s, step %d: x in the units of the data", m.Config.Name, l.Step())
@@ -60,14 +63,15 @@ func (sw SampleWriter) listArrays(s *Samples, l engine.Learner) (arrays []datase
 		note += "; energy is E(x) of the model, whose density is exp(-E(x)) up to a constant"
 	}
 	if t := s.Trajectory; t != nil {
-		energies, err := encoding.sampleEnergies(l, t, s.trajectoryPoints)
-		if err != nil {
-			return nil, "", err
-		}
 		draws := len(t) / dim / s.Chains
-		arrays = append(arrays,
-			datasets.Array{Name: "trajectory", Shape: []int{s.Chains, draws, dim}, Data: inUnits(t, s.trajectoryPoints)},
-			datasets.Array{Name: "trajectory_energy", Shape: []int{s.Chains, draws}, Data: energies})
+		arrays = append(arrays, datasets.Array{Name: "trajectory", Shape: []int{s.Chains, draws, dim}, Data: inUnits(t, s.trajectoryPoints)})
+		if withEnergies {
+			energies, err := encoding.sampleEnergies(l, t, s.trajectoryPoints)
+			if err != nil {
+				return nil, "", err
+			}
+			arrays = append(arrays, datasets.Array{Name: "trajectory_energy", Shape: []int{s.Chains, draws}, Data: energies})
+		}
 	}
 	if s.Labels != nil {
 		arrays = append(arrays, datasets.Array{Name: "labels", Shape: []int{len(s.Labels)}, Data: s.Labels})

@@ -38,7 +38,7 @@ func fastaParams() []Param {
 func readAlignment(cfg Config, path string, view View) (_ *table, err error) {
 	from := view.records
 	if from == nil {
-		if from, err = readRecords(path, cfg.textOpener(path)); err != nil {
+		if from, err = readRecords(path, cfg.textOpener(path), view); err != nil {
 			return nil, err
 		}
 	}

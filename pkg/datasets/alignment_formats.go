@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -104,7 +103,7 @@ func (f File) isAligned() bool {
 }
 
 // alignedRecords reads the names and the sequences of a file in any of these formats.
-func alignedRecords(f *os.File, open textOpener) (*records, error) {
+func alignedRecords(f io.ReadSeeker, open textOpener) (*records, error) {
 	format, ok := aligned(f, open)
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
 		return nil, err

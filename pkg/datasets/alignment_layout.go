@@ -133,7 +133,7 @@ func (a *alignment) findReference(names, whole, columns []string, name string) (
 
 // ReadSequences reads the names and the letters of the sequences in a file, in any format of dataset fasta, as they are written.
 func ReadSequences(path string) (names, sequences []string, err error) {
-	from, err := readRecords(path, Config{}.textOpener(path))
+	from, err := readRecords(path, Config{}.textOpener(path), View{})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -145,8 +145,8 @@ func ReadSequences(path string) (names, sequences []string, err error) {
 
 var errOnlyAnnotations = errors.New("annotations alone, want sequences too")
 
-func readRecords(path string, open textOpener) (*records, error) {
-	f, _, err := openFile("fasta", path)
+func readRecords(path string, open textOpener, view View) (*records, error) {
+	f, _, err := view.openFile("fasta", path)
 	if err != nil {
 		return nil, err
 	}

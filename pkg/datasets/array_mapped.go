@@ -22,9 +22,10 @@ const whatIsMapped = "only arrays in C order that are not compressed are mapped,
 
 // mapLarge maps a file of size bytes if its data set is large. It returns nil if the file is to be read: if it is packed by gzip, if the system
 // cannot map it, or if its rows are to be scored, which needs all of them in memory anyway.
-func mapLarge(f *os.File, size int64, view View) *files.Mapped {
+func mapLarge(opened openedFile, size int64, view View) *files.Mapped {
 	var magic [2]byte
-	if _, err := f.ReadAt(magic[:], 0); err != nil || magic == [2]byte{0x1f, 0x8b} || view.scored || max(size, view.total) < minMappedBytes {
+	f, isOnDisk := opened.(*os.File)
+	if _, err := opened.ReadAt(magic[:], 0); err != nil || !isOnDisk || magic == [2]byte{0x1f, 0x8b} || view.scored || max(size, view.total) < minMappedBytes {
 		return nil
 	}
 	file, err := files.Map(f)

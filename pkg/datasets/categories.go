@@ -36,15 +36,15 @@ type Category struct {
 // leading zeros, and beside these true and false. The result is nil for a table of numbers without ranks, codes or dates, whose words are left out or
 // are its classes unless a key asks for them. It is also nil if the file cannot be read; [Open] says why.
 func FindCategories(cfg Config, baseDir string) []string {
-	return survey(cfg, baseDir).Categories
+	return survey(cfg, baseDir, nil).Categories
 }
 
 // survey reads the first rows of a table. The result is empty for other files.
-func survey(cfg Config, baseDir string) *tables.Survey {
+func survey(cfg Config, baseDir string, content []byte) *tables.Survey {
 	found := &tables.Survey{}
 	cfg.Categories = nil
 	if cfg.Validate() == nil && cfg.kind().read != nil && cfg.kind().Table {
-		_, _ = readTable(cfg.WithDefaults(), Locate(cfg.Path, baseDir), View{survey: found}) // a survey always ends with an error
+		_, _ = readTable(cfg.WithDefaults(), Locate(cfg.Path, baseDir), View{survey: found, Content: content}) // a survey always ends with an error
 	}
 	return found
 }

@@ -74,6 +74,12 @@ type table struct {
 // readTable reads a file or folder of any kind. Its errors begin with the file and the place in it.
 func readTable(cfg Config, path string, view View) (*table, error) {
 	kind := cfg.kind()
+	if view.Content != nil {
+		if !slices.Contains([]string{"npy", "jsonl", "fasta"}, kind.Name) {
+			return nil, fmt.Errorf("%s: data.dataset: %s is only read from files, want npy, jsonl or fasta", path, kind.Name)
+		}
+		return kind.open(cfg, path, view)
+	}
 	view.folder = rowset.Folder(path)
 	t, err := kind.readShards(cfg, path, view)
 	if t == nil && err == nil {
@@ -124,7 +130,7 @@ func (t *table) hold(data *array, cfg Config, path, name string, view View) erro
 
 // readNPYTable reads a npy file, plain or packed by gzip.
 func readNPYTable(cfg Config, path string, view View) (*table, error) {
-	return readArrays(cfg, path, view, func(_ *table, f *os.File, size int64, turn turning) (*array, *labels, string, error) {
+	return readArrays(cfg, path, view, func(_ *table, f openedFile, size int64, turn turning) (*array, *labels, string, error) {
 		r, maxBytes, err := unpackedSize(f, size)
 		if err != nil {
 			return nil, nil, "", err
@@ -141,7 +147,7 @@ func readNPZTable(cfg Config, path string, view View) (*table, error) {
 
 // readArchiveTable reads the data, and the labels if there are any, of a file of named arrays.
 func readArchiveTable(cfg Config, path string, view View, open func(r io.ReaderAt, size int64) (*archive, error)) (*table, error) {
-	return readArrays(cfg, path, view, func(t *table, f *os.File, size int64, turn turning) (*array, *labels, string, error) {
+	return readArrays(cfg, path, view, func(t *table, f openedFile, size int64, turn turning) (*array, *labels, string, error) {
 		r, size, err := seekable(f, size)
 		if err != nil {
 			return nil, nil, "", err
@@ -156,7 +162,7 @@ func readArchiveTable(cfg Config, path string, view View, open func(r io.ReaderA
 
 // readIDXTable reads an IDX file, and the file of its labels if there is one.
 func readIDXTable(cfg Config, path string, view View) (*table, error) {
-	t, err := readArrays(cfg, path, view, func(_ *table, f *os.File, size int64, turn turning) (*array, *labels, string, error) {
+	t, err := readArrays(cfg, path, view, func(_ *table, f openedFile, size int64, turn turning) (*array, *labels, string, error) {
 		data, err := readIDX(f, size, turn)
 		return data, nil, "array", err
 	})
@@ -172,8 +178,8 @@ func (t *table) label(l *labels) {
 }
 
 // readArrays reads a file with an array of rows. decode returns that array, its labels if there are any, and its name for messages.
-func readArrays(cfg Config, path string, view View, decode func(t *table, f *os.File, size int64, turn turning) (*array, *labels, string, error)) (*table, error) {
-	f, size, err := openFile(cfg.Dataset, path)
+func readArrays(cfg Config, path string, view View, decode func(t *table, f openedFile, size int64, turn turning) (*array, *labels, string, error)) (*table, error) {
+	f, size, err := view.openFile(cfg.Dataset, path)
 	if err != nil {
 		return nil, err
 	}
@@ -219,6 +225,24 @@ func (t *table) readArchive(cfg Config, z *archive, turn turning) (data *array, 
 		l, err = z.labels(labelsKey, data.shape[0], name)
 	}
 	return data, l, name, err
+}
+
+// openedFile is a file on a disk, or the [View.Content].
+type openedFile interface {
+	io.ReadSeekCloser
+	io.ReaderAt
+}
+
+type contentFile struct{ *bytes.Reader }
+
+func (contentFile) Close() error { return nil }
+
+// openFile is [openFile] for the formats that can read the view's content.
+func (v View) openFile(kind, path string) (f openedFile, size int64, err error) {
+	if v.Content != nil {
+		return contentFile{bytes.NewReader(v.Content)}, int64(len(v.Content)), nil
+	}
+	return openFile(kind, path)
 }
 
 // openFile opens a data file of the given kind for reading, and returns its length.
@@ -269,7 +293,7 @@ func unpackedSize(stream io.Reader, size int64) (r io.Reader, maxBytes int64, er
 }
 
 // seekable returns a file with random access, and its length. A gzipped file is decompressed into memory.
-func seekable(f *os.File, size int64) (io.ReaderAt, int64, error) {
+func seekable(f io.ReaderAt, size int64) (io.ReaderAt, int64, error) {
 	r, err := unpacked(io.NewSectionReader(f, 0, size))
 	if err != nil {
 		return nil, 0, err

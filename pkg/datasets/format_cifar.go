@@ -49,7 +49,7 @@ func isCIFARPickle(path string) bool {
 
 // readCIFARTable reads one file with its labels.
 func readCIFARTable(cfg Config, path string, view View) (*table, error) {
-	return readArrays(cfg, path, view, func(_ *table, f *os.File, size int64, _ turning) (*array, *labels, string, error) {
+	return readArrays(cfg, path, view, func(_ *table, f openedFile, size int64, _ turning) (*array, *labels, string, error) {
 		if size == 0 || size%cifarRecord != 0 {
 			return nil, nil, "", fmt.Errorf("%d bytes, want records of %d: the binary version of CIFAR-10, unpacked", size, cifarRecord)
 		}

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strconv"
 
@@ -51,7 +50,7 @@ func (f File) isJSON() bool {
 
 // readJSONLines reads a table with one row for each record.
 func readJSONLines(cfg Config, path string, view View) (*table, error) {
-	f, _, err := openFile("jsonl", path)
+	f, _, err := view.openFile("jsonl", path)
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +111,7 @@ type jsonRecords struct {
 }
 
 // learn collects the keys of the first records, 0 for all.
-func (j *jsonRecords) learn(f *os.File, sample int) error {
+func (j *jsonRecords) learn(f io.ReadSeeker, sample int) error {
 	if err := j.open(f); err != nil {
 		return err
 	}
@@ -152,7 +151,7 @@ func (j *jsonRecords) learn(f *os.File, sample int) error {
 }
 
 // open starts reading at the first record.
-func (j *jsonRecords) open(f *os.File) error {
+func (j *jsonRecords) open(f io.ReadSeeker) error {
 	one, err := j.isOneList(f)
 	if err != nil {
 		return err
@@ -177,7 +176,7 @@ func (j *jsonRecords) open(f *os.File) error {
 }
 
 // isOneList reports whether the text is a single list, not one list on each line.
-func (j *jsonRecords) isOneList(f *os.File) (bool, error) {
+func (j *jsonRecords) isOneList(f io.ReadSeeker) (bool, error) {
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
 		return false, err
 	}

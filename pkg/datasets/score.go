@@ -77,7 +77,7 @@ func (a About) withoutCategories(cfg Config, seed uint64, baseDir string, view V
 	}
 	probe := cfg
 	probe.Columns, probe.Labels, probe.LeaveOut = nil, "", nil
-	if slices.ContainsFunc(categoryNames(a.Categories), survey(probe, baseDir).Has) {
+	if slices.ContainsFunc(categoryNames(a.Categories), survey(probe, baseDir, view.Content).Has) {
 		return nil
 	}
 	isCategory := make([]bool, a.Dim)

@@ -26,6 +26,9 @@ type View struct {
 	// Gaps is for [About.ToScore]. With "known", a row that lacks values is not unfit, and [Dataset.Gaps] marks them. With "fill", an empty
 	// cell is a gap even if the training took it for a category, and [Dataset.Sheet] has the cells of a table.
 	Gaps string
+	// Content, unless it is nil, is read in place of the file, whose path then only names it in messages. It is for [ToScore] of npy, JSON
+	// Lines and aligned sequences.
+	Content []byte
 
 	// FitNone leaves data of more than 8 million numbers unscaled under data.standardise. It is for callers that need only their size, or
 	// that have the scaling from an earlier reading, for [Dataset.Rescale].

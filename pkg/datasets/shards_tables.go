@@ -348,7 +348,7 @@ func joinJSONLines(cfg Config, path string, files []string, view View) (*table, 
 	comments := 0
 	var f *os.File
 	defer func() { f.Close() }() // Close accepts nil
-	use := func(file string, begin func(f *os.File) error) (err error) {
+	use := func(file string, begin func(f io.ReadSeeker) error) (err error) {
 		f.Close()
 		if f, _, err = openFile("jsonl", file); err != nil {
 			return err
@@ -361,7 +361,7 @@ func joinJSONLines(cfg Config, path string, files []string, view View) (*table, 
 	}
 	for _, file := range files {
 		openers[file] = cfg.textOpener(file)
-		if err := use(file, func(f *os.File) error { return records.learn(f, 0) }); err != nil && !errors.Is(err, errNoRecords) {
+		if err := use(file, func(f io.ReadSeeker) error { return records.learn(f, 0) }); err != nil && !errors.Is(err, errNoRecords) {
 			return nil, err
 		}
 		comments += records.plain.comments

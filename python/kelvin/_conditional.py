@@ -13,7 +13,7 @@ from typing import Any, Protocol
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _findings, _folders, _frames, _program
+from . import _checks, _comparison, _data, _findings, _frames, _session
 from ._samples import Samples
 
 
@@ -22,9 +22,9 @@ class Run(Protocol):
 
     folder: str
 
-    def _process(self) -> _program.Session: ...
+    def _process(self) -> _session.Session: ...
 
-    def _ask(self, call: str, **fields: Any) -> dict[str, Any]: ...
+    def _ask(self, call: str, **fields: Any) -> tuple[dict[str, Any], _session.Arrays]: ...
 
 
 @dataclasses.dataclass(frozen=True)
@@ -140,10 +140,8 @@ def columns(run: Run) -> list[str] | None:
     return _shapes(run).get("columns")
 
 
-def write(run: Run, context: Any, folder: str) -> tuple[str, bool]:
-    """Writes contexts into a folder. Returns the file, and whether it was a single context without an axis for the rows."""
-    folder = os.path.join(folder, "contexts")
-    os.mkdir(folder)
+def encode(run: Run, context: Any) -> tuple[_session.Sent | str, bool]:
+    """Contexts as a file for the program, and whether they were a single one without an axis for the rows."""
     if _data.is_path(context):
         return os.path.abspath(context), False
     names, schema = columns(run), _frames.load(run)
@@ -151,11 +149,11 @@ def write(run: Run, context: Any, folder: str) -> tuple[str, bool]:
         context = context.to_dict() if any(_frames.word(label) in schema for label in context.index) else context
     if isinstance(context, Mapping):
         single = all(np.ndim(value) == 0 for value in context.values())
-        return _frames.write(_Columns(context), schema, folder), single
+        return _frames.encode(_Columns(context), schema, "context-frame"), single
     if _is_column(context) and names and _frames.word(context.name) in schema:
         context = context.to_frame()
     if _data.is_frame(context) and names and (_frames.has_columns_of(context, schema) or all(isinstance(c, str) for c in context.columns)):
-        return _frames.write(context, schema, folder), False
+        return _frames.encode(context, schema, "context-frame"), False
     x, shape = _data.array(context), tuple(_shapes(run).get("shape", ()))
     if x.dtype.kind not in "biuf":
         raise TypeError(f"context: an array of {x.dtype}, want numbers, or a data frame or a dict with the columns of the training")
@@ -164,8 +162,7 @@ def write(run: Run, context: Any, folder: str) -> tuple[str, bool]:
     x = x.reshape(1, *(x.shape or (1,))) if single else x[:, None] if x.ndim == 1 else x
     if x.size == 0:
         raise ValueError(f"context: of shape {list(x.shape)}, want at least one")
-    np.save(os.path.join(folder, "context.npy"), x.astype("float64" if x.dtype == "float64" else "float32"))
-    return os.path.join(folder, "context.npy"), single
+    return _session.Sent.of_array("context", x.astype("float64" if x.dtype == "float64" else "float32")), single
 
 
 def _is_column(values: Any) -> bool:
@@ -173,7 +170,7 @@ def _is_column(values: Any) -> bool:
 
 
 class _Column(list[Any]):
-    """Values with what `_frames.write` needs of a column."""
+    """Values with what `_frames.encode` needs of a column."""
 
     dtype = "object"
 
@@ -218,12 +215,9 @@ def _unreliable(run: Run, summary: dict[str, Any], notes: np.ndarray) -> tuple[d
 
 def _ask(run: Run, call: str, field: str, context: Any, **fields: Any) -> tuple[dict[str, Any], dict[str, Any], Any]:
     """The arrays and the answer of a request that has the contexts in a field, and the index that removes the axis of a single one."""
-    with _folders.Temporary() as folder:
-        path, single = write(run, context, folder)
-        out = os.path.join(folder, "out.npz")
-        answer = run._ask(call, out=out, **{field: path}, **fields)
-        with np.load(out) as file:
-            return dict(file), answer, 0 if single else slice(None)
+    contexts, single = encode(run, context)
+    answer, arrays = run._ask(call, **{field: contexts}, **fields)
+    return arrays, answer, 0 if single else slice(None)
 
 
 def sample(run: Run, n: int, context: Any, seed: int | None, scans: int | None) -> ConditionalSamples:

@@ -18,6 +18,12 @@ def array(x: Any) -> np.ndarray:
     return np.asarray(x)
 
 
+def load_arrays(path: str) -> dict[str, np.ndarray]:
+    """All arrays of an npz file."""
+    with np.load(path) as file:
+        return dict(file)
+
+
 def is_path(data: Any) -> bool:
     return isinstance(data, (str, os.PathLike))
 

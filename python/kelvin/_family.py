@@ -4,19 +4,17 @@ from __future__ import annotations
 
 import csv
 import dataclasses
-import json
+import io
 import os
-import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
 import numpy as np
 
-from . import _data, _findings, _folders, _frames, _program
+from . import _data, _findings, _frames, _session
+from ._conditional import Run
 
 _NAMED_STARTS = ("data", "reference", "subfamilies")
-
-_FORMULA_ESCAPE = re.compile(r"^'(?=\s*[-=+@].)")  # which the program adds for spreadsheets
 
 
 @dataclasses.dataclass(frozen=True)
@@ -50,13 +48,14 @@ class Contacts:
     notes: list[str]
 
 
-def mutants(run: str, table: Any, **options: Any) -> Mutants:
-    with _folders.Temporary() as folder:
-        if isinstance(table, Mapping):
-            table = _write([("mutant", "measured"), *table.items()], folder)
-        elif table is not None and not _data.is_path(table) and not _data.is_frame(table):
-            table = _write([("mutant", "row"), *((mutant, "") for mutant in table)], folder)
-        said, columns = _ask(["mutants", *([] if table is None else [_path(table, folder)])], run, options, folder)
+def mutants(run: Run, table: Any, **options: Any) -> Mutants:
+    if isinstance(table, Mapping):
+        table = _encode([("mutant", "measured"), *table.items()])
+    elif _data.is_frame(table):
+        table = _session.Sent("table.csv", (table.to_csv(index=False) if hasattr(table, "to_csv") else table.write_csv()).encode())
+    elif table is not None:
+        table = os.path.abspath(table) if _data.is_path(table) else _encode([("mutant", "row"), *((mutant, "") for mutant in table)])
+    said, columns = _ask(run, "mutants", table=table, **options)
     names, (score, independent, note) = columns[said["mutant_column"] - 1], columns[-3:]
     if missing := said["mutants"] - said["scored"]:
         first = next(i for i, why in enumerate(note) if why)
@@ -65,51 +64,42 @@ def mutants(run: str, table: Any, **options: Any) -> Mutants:
     return Mutants(names, np.array(score, float), np.array(independent, float), note, spearman, said["reference"], said["notes"])
 
 
-def contacts(run: str, distances: Any, **options: Any) -> Contacts:
-    with _folders.Temporary() as folder:
-        if distances is not None:
-            options["distances"] = distances if _data.is_path(distances) else _write(np.asarray(distances).tolist(), folder)
-        said, (i, j, score, first, second, distance) = _ask(["contacts"], run, options, folder)
+def contacts(run: Run, distances: Any, **options: Any) -> Contacts:
+    if distances is not None:
+        distances = os.path.abspath(distances) if _data.is_path(distances) else _encode(np.asarray(distances).tolist())
+    said, (i, j, score, first, second, distance) = _ask(run, "contacts", distances=distances, **options)
     precision = {row["best"]: row["precision"] for row in said["precision"]}
     return Contacts(
         np.array(i, int), np.array(j, int), np.array(score, float), first, second, np.array(distance, float), precision, said["notes"]
     )
 
 
-def _path(table: Any, folder: str) -> str:
-    return str(_data.keys(table, None, folder)["path"])
+def _encode(rows: Iterable[Iterable[Any]]) -> _session.Sent:
+    text = io.StringIO(newline="")
+    csv.writer(text, quoting=csv.QUOTE_ALL).writerows(rows)
+    return _session.Sent("table.csv", text.getvalue().encode())
 
 
-def _write(rows: Iterable[Iterable[Any]], folder: str) -> str:
-    path = os.path.join(folder, "table.csv")
-    with open(path, "w", encoding="utf-8", newline="") as f:
-        csv.writer(f, quoting=csv.QUOTE_ALL).writerows(rows)
-    return path
+def _ask(run: Run, call: str, *, reference: Any, figure: Any, **options: Any) -> tuple[dict[str, Any], list[list[str]]]:
+    """The summary of a call, and the columns of its table. Paths are made absolute, since a session keeps its first directory."""
+    if reference is not None:
+        parts = os.fspath(reference).split(":")  # NAME, FILE or FILE:NAME, and both may have colons
+        has_file = any(os.path.isfile(":".join(parts[: n + 1])) for n in range(len(parts)))
+        options["reference"] = os.path.join(os.getcwd(), reference) if has_file else reference
+    options["figure"] = None if figure is None else os.path.abspath(figure)
+    fields = {name: value if isinstance(value, _session.Sent) else str(value) for name, value in options.items() if value is not None}
+    said, arrays = run._ask(call, **fields)
+    return said, arrays["table"][1:].T.tolist()
 
 
-def _ask(command: list[str], run: str, options: dict[str, Any], folder: str) -> tuple[dict[str, Any], list[list[str]]]:
-    """The summary of a command, and the columns of its table."""
-    out = os.path.join(folder, "out.csv")
-    flags = [f"--{name}={value}" for name, value in options.items() if value is not None]
-    said = json.loads(_program.run(*command, "--run", run, *flags, "--out", out, "-o", "json"))
-    with open(out, encoding="utf-8", newline="") as f:
-        head, *rows = csv.reader(f)
-    return said, [[_FORMULA_ESCAPE.sub("", row[j]) for row in rows] for j in range(len(head))]
-
-
-def starts_field(starts: Any, schema: _frames.Schema, folder: str) -> str:
-    """The value of --starts for a word, a path, sequences, a frame or an array of rows. Rows are written to a file in the folder."""
+def starts_field(starts: Any, schema: _frames.Schema) -> _session.Sent | str:
+    """The value of --starts for a word, a path, sequences, a frame or an array of rows."""
     if isinstance(starts, (str, os.PathLike)):
         return os.fspath(starts) if starts in _NAMED_STARTS else os.path.abspath(starts)  # a session keeps its first directory
     if _data.is_frame(starts):
-        return _frames.write(starts, schema, folder)
+        return _frames.encode(starts, schema)
     if len(starts) == 0:
         raise ValueError("starts: no rows, want at least one")
     if all(isinstance(row, str) for row in starts):
-        path = os.path.join(folder, "starts.fasta")
-        with open(path, "w", encoding="utf-8") as file:
-            file.writelines(f">start{number}\n{row}\n" for number, row in enumerate(starts, 1))
-        return path
-    path = os.path.join(folder, "starts.npy")
-    np.save(path, _data.array(starts))
-    return path
+        return _session.Sent("starts.fasta", "".join(f">start{number}\n{row}\n" for number, row in enumerate(starts, 1)).encode())
+    return _session.Sent.of_array("starts", _data.array(starts))

@@ -12,6 +12,7 @@ import dataclasses
 import datetime
 import decimal
 import importlib
+import io
 import json
 import numbers
 import pathlib
@@ -21,7 +22,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _findings, _program, _times
+from . import _findings, _program, _session, _times
 
 RUN_FILE = "frame.json"  # in a run's folder, with the fields of each Column
 
@@ -168,7 +169,7 @@ def training_keys(frame: Any, schema: Schema, read: dict[str, Any], folder: str,
     taken = [name for name in _names(read.get("columns")) or schema if name in schema and name != str(read.get("labels"))]
     taken = [name for name in taken if not _matches(name, _names(read.get("leave_out")))]
     dataset, categories = _chosen_keys(frame, schema, taken, _names(read.get("categories")), default_model, folder)
-    keys = {**read, "dataset": dataset, "path": write(frame, schema, folder, dataset)}
+    keys = {**read, "dataset": dataset, "path": encode(frame, schema, dataset=dataset).save(folder)}
     empty = [name for name in taken if schema[name].kind == "empty"]
     if empty and not read.get("columns"):
         _findings.warn("empty_columns", f"data: columns without any value are left out: {', '.join(empty)}")
@@ -213,8 +214,8 @@ def _matches(name: str, patterns: list[str]) -> bool:
     return any(re.fullmatch(re.escape(pattern).replace(r"\*", ".*"), name, re.IGNORECASE | re.DOTALL) for pattern in patterns)
 
 
-def write(frame: Any, schema: Schema, folder: str, dataset: str = "jsonl") -> str:
-    """Writes a frame into a folder, and returns the file. Columns that the schema lacks have the text or the numbers of their values."""
+def encode(frame: Any, schema: Schema, stem: str = "frame", dataset: str = "jsonl") -> _session.Sent:
+    """A frame as a file for the program. Columns that the schema lacks have the text or the numbers of their values."""
     columns = {}
     for name, label in _labels(frame).items():
         values = _values(frame[label])
@@ -222,14 +223,13 @@ def write(frame: Any, schema: Schema, folder: str, dataset: str = "jsonl") -> st
             columns[name] = schema[name].cells(values)
         else:
             columns[name] = [str(value) if isinstance(value, bool) else value for value in map(_plain, values)]
-    path = pathlib.Path(folder, f"frame.{dataset}")
-    rows = zip(*columns.values())
-    with path.open("w", encoding="utf-8", newline="") as file:
-        if dataset == "csv":
-            csv.writer(file, quoting=csv.QUOTE_NONNUMERIC).writerows([list(columns), *rows])
-        else:
-            file.writelines(json.dumps(dict(zip(columns, row)), separators=(",", ":")) + "\n" for row in rows)
-    return str(path)
+    rows, text = zip(*columns.values()), io.StringIO(newline="")
+    if dataset == "csv":
+        csv.writer(text, quoting=csv.QUOTE_NONNUMERIC).writerows([list(columns), *rows])
+    else:
+        dump = json.JSONEncoder(separators=(",", ":")).encode
+        text.writelines(dump(dict(zip(columns, row))) + "\n" for row in rows)
+    return _session.Sent(f"{stem}.{dataset}", text.getvalue().encode())
 
 
 def has_columns_of(frame: Any, schema: Schema) -> bool:

@@ -59,6 +59,11 @@ def _error(message: str, faults: list[Event], exit: int = 1) -> KelvinError:
     return kind(message, faults[0].get("code", "internal"), exit, faults)
 
 
+def refusal(fault: Event) -> KelvinError:
+    """The error with which a session answers a request."""
+    return _error(_sentence(fault), [fault])
+
+
 class KelvinWarning(UserWarning):
     """The result may be worse than it could be; the text says why."""
 
@@ -209,60 +214,6 @@ def _read(stream: IO[bytes], lines: queue.SimpleQueue[_Line]) -> None:
         for line in stream:
             lines.put(line)
     lines.put(None)
-
-
-class Session:
-    """A process that keeps one model on the device and answers by `coordinator session`. It ends with this object."""
-
-    def __init__(self, *model: object):
-        self._errors = tempfile.TemporaryFile()
-        self._process = start("session", *model, stdout=subprocess.PIPE, stderr=self._errors)
-        self._end = weakref.finalize(self, _end, self._process, self._errors)
-        self.ready = self._exchange(b"")  # describes the model
-
-    def _exchange(self, request: bytes) -> Event:
-        assert self._process.stdin
-        try:
-            with contextlib.suppress(OSError):  # the process has ended, and its last output says why
-                self._process.stdin.write(request)
-                self._process.stdin.flush()
-            return self._line()
-        except BaseException:  # after an interrupt, the next request would get this answer
-            self._process.kill()
-            self._process.wait()
-            raise
-
-    def _line(self) -> Event:
-        assert self._process.stdout
-        if line := self._process.stdout.readline():
-            return dict(json.loads(line))
-        code = self._process.wait()
-        self._errors.seek(0)
-        raise failure(self._errors.read().decode(errors="replace"), code)
-
-    def ask(self, call: str, **fields: Any) -> Event:
-        """Sends a request, which has the flags of a command with _ in place of -, and returns the command's JSON."""
-        answer = self._exchange(json.dumps({"call": call, **fields}).encode() + b"\n")
-        if fault := answer.get("error"):
-            raise _error(_sentence(fault), [fault])
-        return dict(answer["result"])
-
-    @property
-    def alive(self) -> bool:
-        return self._process.poll() is None
-
-
-def _end(process: subprocess.Popen[bytes], errors: IO[bytes]) -> None:
-    """Closes the input of a session, which ends it."""
-    for stream in (process.stdin, process.stdout, errors):
-        if stream:
-            with contextlib.suppress(OSError):
-                stream.close()
-    try:
-        process.wait(5)
-    except subprocess.TimeoutExpired:
-        process.kill()
-        process.wait()
 
 
 def warn(text: str) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import dataclasses
 import json
 import numbers
@@ -12,7 +13,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _checks, _comparison, _data, _findings, _folders, _frames, _models, _program
+from . import _checks, _comparison, _data, _findings, _folders, _frames, _models, _program, _session
 from ._reference import Reference
 
 Given = Mapping[Any, Any]
@@ -59,20 +60,18 @@ def fill(
 
     If the answer for some rows is not reliable, there is a KelvinWarning.
     """
-    with _folders.Temporary() as folder:
-        schema = _frames.load(model)
-        points, shape = write_rows(x, schema, folder)
-        out = os.path.join(folder, "filled.npz")
-        factors = Factors(model, times, shape, folder)
-        flags = [*factors.flags, "--seed", secrets.randbits(63) if seed is None else seed, "--out", out]
-        for flag, value in [("--draws", draws or None), ("--interval", interval), ("--scans", scans)]:
-            flags += [] if value is None else [flag, value]
-        if mask is not None:
-            np.save(os.path.join(folder, "mask.npy"), _data.array(mask).astype("uint8").reshape(1, -1))
-            flags += ["--mask", os.path.join(folder, "mask.npy")]
-        said = json.loads(_program.run("fill", points, *flags, "-o", "json"))
-        with np.load(out) as file:
-            found = dict(file)
+    schema = _frames.load(model)
+    points, shape = encode_rows(x, schema)
+    options = {"draws": draws or None, "interval": interval, "scans": scans, "seed": secrets.randbits(63) if seed is None else seed}
+    fields: dict[str, Any] = {name: str(value) for name, value in options.items() if value is not None}
+    if mask is not None:
+        fields["mask"] = _session.Sent.of_array("mask", _data.array(mask).astype("uint8").reshape(1, -1))
+    with Factors(model, times, shape) as factors:
+        if hasattr(model, "_ask"):  # a Run keeps its session
+            said, found = model._ask("fill", points=points, times=factors.times, **fields)
+        else:
+            with contextlib.closing(_session.Session(*factors.model_flags)) as session:
+                said, found = session.ask("fill", points=points, times=factors.times, **fields)
         disagreement = factors.disagreement(found["x"])
     _checks.unseen(said)
     unreliable = {row["row"] - 1: row["why"] for row in said["unreliable"]}
@@ -93,15 +92,14 @@ def is_by_name(x: Any, schema: _frames.Schema) -> bool:
     return _data.is_frame(x) and all(isinstance(label, str) or _frames.word(label) in schema for label in x.columns)
 
 
-def write_rows(x: Any, schema: _frames.Schema, folder: str) -> tuple[str, tuple[int, ...]]:
-    """Writes rows for a command, and returns the file and the shape of a row. A frame with named columns keeps their names and words."""
+def encode_rows(x: Any, schema: _frames.Schema) -> tuple[_session.Sent, tuple[int, ...]]:
+    """Rows as a file for the program, and the shape of a row. A frame with named columns keeps their names and words."""
     if is_by_name(x, schema):
-        return _frames.write(x, schema, folder), (len(x.columns),)
-    rows, path = _data.array(x), os.path.join(folder, "x.npy")
+        return _frames.encode(x, schema), (len(x.columns),)
+    rows = _data.array(x)
     if rows.ndim < 2:
         raise ValueError(f"x of shape {rows.shape}: want [n, ...], a row for each state; of a single row x[None]")
-    np.save(path, rows.astype("float64") if rows.dtype.kind == "O" else rows)
-    return path, rows.shape[1:]
+    return _session.Sent.of_array("x", rows.astype("float64") if rows.dtype.kind == "O" else rows), rows.shape[1:]
 
 
 def _filled_frame(frame: Any, found: dict[str, np.ndarray], names: list[str] | None, schema: _frames.Schema) -> Any:
@@ -116,27 +114,31 @@ def _filled_frame(frame: Any, found: dict[str, np.ndarray], names: list[str] | N
 
 
 class Factors:
-    """A model and further factors, with the flags that name them. Energies are exported into the folder, for rows of the shape.
-    sections are those of a call that takes accept."""
+    """A model and further factors, with the flags that name them. Energies are exported for rows of the shape, into folders that last
+    until the end of its `with`. sections are those of a call that takes accept."""
 
-    def __init__(
-        self, model: Any, times: Sequence[Any], shape: tuple[int, ...] | None, folder: str, sections: Mapping[str, Any] | None = None
-    ):
+    def __init__(self, model: Any, times: Sequence[Any], shape: tuple[int, ...] | None, sections: Mapping[str, Any] | None = None):
+        self._folders = contextlib.ExitStack()
         self._sections = sections
         self._exported: list[Reference] = []
         self._stored: list[str] = []
-        path = self._path(model, shape, os.path.join(folder, "first"))
-        self.flags: list[object] = ["--run", path] if os.path.isdir(path) else ["--model", path]
+        path = self._path(model, shape)
+        self.model_flags: list[object] = ["--run", path] if os.path.isdir(path) else ["--model", path]
         if shape is not None and not os.path.isdir(path):
-            self.flags += ["--dim", int(np.prod(shape))]
+            self.model_flags += ["--dim", int(np.prod(shape))]
         self.times: list[str] = []  # each PATH^WEIGHT
-        for i, factor in enumerate(times):
+        for factor in times:
             weighted = isinstance(factor, tuple) and len(factor) == 2 and isinstance(factor[1], numbers.Real)
             other, weight = factor if weighted else (factor, 1)
-            self.times.append(f"{self._path(other, shape, os.path.join(folder, str(i)))}^{float(weight)!r}")
-            self.flags += ["--times", self.times[-1]]
+            self.times.append(f"{self._path(other, shape)}^{float(weight)!r}")
 
-    def _path(self, model: Any, shape: tuple[int, ...] | None, folder: str) -> str:
+    def __enter__(self) -> Factors:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self._folders.close()
+
+    def _path(self, model: Any, shape: tuple[int, ...] | None) -> str:
         if _data.is_path(model) or hasattr(model, "folder"):
             self._stored.append(os.path.abspath(getattr(model, "folder", model)))
             return self._stored[-1]
@@ -144,7 +146,7 @@ class Factors:
             raise TypeError(
                 "a function or a module as a factor: the shape of a row is not known, use kelvin.sample(energy, dim, times=[run])"
             )
-        os.mkdir(folder)
+        folder = self._folders.enter_context(_folders.Temporary())
         keys, dtype = _models.export_fixed(model, np.random.default_rng(0).normal(size=(2, *shape)), folder)
         self._exported.append(Reference(model, keys, shape, dtype))
         return str(keys["path"])
@@ -174,17 +176,18 @@ def given_texts(given: Given | None, schema: _frames.Schema | None = None) -> li
     return texts
 
 
-def sample(factors: Factors, flags: list[object], folder: str) -> tuple[str, dict[str, Any]]:
-    """Runs `coordinator sample` for a conditional or a product. Returns its file, in the folder, and its remarks."""
-    out = os.path.join(folder, "samples.npz")
-    found = dict(json.loads(_program.run("sample", *factors.flags, *flags, "--out", out, "-o", "json"))[0])
-    return out, checked(factors, out, found)
+def sample(factors: Factors, flags: list[object]) -> tuple[_session.Arrays, dict[str, Any]]:
+    """Runs `coordinator sample` for a conditional or a product of an energy, and returns its arrays and its remarks."""
+    with _folders.Temporary() as folder:
+        out, times = os.path.join(folder, "samples.npz"), [word for factor in factors.times for word in ("--times", factor)]
+        found = dict(json.loads(_program.run("sample", *factors.model_flags, *times, *flags, "--out", out, "-o", "json"))[0])
+        arrays = _data.load_arrays(out)
+    return arrays, checked(factors, arrays["x"], found)
 
 
-def checked(factors: Factors, out: str, found: dict[str, Any]) -> dict[str, Any]:
-    """The remarks on the samples of a conditional in a file, after a comparison with the user's functions. It warns of unreliable ones."""
-    with np.load(out) as file:
-        found = _comparison.overruled(found, factors.disagreement(file["x"]))
+def checked(factors: Factors, x: np.ndarray, found: dict[str, Any]) -> dict[str, Any]:
+    """The remarks on samples [n, ...] of a conditional, after a comparison with the user's functions. It warns of unreliable ones."""
+    found = _comparison.overruled(found, factors.disagreement(x))
     if not found["mixes"]:
         _findings.warn("not_mixed", f"the samples are not reliable: {found['verdict']}")
     else:

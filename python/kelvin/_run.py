@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import builtins
+import copy
 import html
 import json
 import math
 import operator
 import os
 import secrets
-import threading
 from collections.abc import Mapping, Sequence
 from typing import Any, Optional
 
@@ -29,6 +29,7 @@ from . import (
     _program,
     _questions,
     _report,
+    _session,
     _warm_start,
     _weights,
     _whole_energy,
@@ -53,15 +54,6 @@ def open(folder: str | os.PathLike[str]) -> Run:
     return run
 
 
-class _SessionSlot:
-    """The session of a Run in one process, which answers one request at a time."""
-
-    def __init__(self) -> None:
-        self.lock = threading.RLock()
-        self.session: _program.Session | None = None
-        self.written: list[int] = []  # the times of the files that it has read
-
-
 class Run:
     """A trained model and the history of its training. Everything is read from the folder when it is needed.
 
@@ -75,7 +67,7 @@ class Run:
 
     def __init__(self, folder: str | os.PathLike[str]):
         self._folder = _folders.Anchored(folder)
-        self._sessions: dict[int, _SessionSlot] = {}  # by process id: a forked child cannot use its parent's session or lock
+        self._sessions: dict[int, _session.Slot] = {}  # by process id: a forked child cannot use its parent's session or lock
         if not os.path.exists(self._path("run.json")):
             raise FileNotFoundError(f"{self.folder}: no run.json in it, want the folder of a run")
 
@@ -119,23 +111,17 @@ class Run:
     def _path(self, name: str) -> str:
         return os.path.join(self.folder, name)
 
-    def _process(self) -> _program.Session:
-        """The process that keeps this model. It starts at the first request, and again after the run has changed."""
-        written = [os.stat(path).st_mtime_ns for path in map(self._path, ("run.json", "evaluation.json")) if os.path.exists(path)]
-        slot = self._slot()
-        with slot.lock:
-            if slot.session is None or slot.written != written or not slot.session.alive:
-                slot.session = _program.Session("--run", self.folder)
-                slot.written = written
-            return slot.session
+    def _process(self) -> _session.Session:
+        """The process that keeps this model."""
+        return self._slot().open(self.folder)
 
-    def _slot(self) -> _SessionSlot:
-        return self._sessions.setdefault(os.getpid(), _SessionSlot())
+    def _slot(self) -> _session.Slot:
+        return self._sessions.get(os.getpid()) or self._sessions.setdefault(os.getpid(), _session.Slot())
 
-    def _ask(self, call: str, **fields: Any) -> dict[str, Any]:
+    def _ask(self, call: str, **fields: Any) -> tuple[dict[str, Any], _session.Arrays]:
         with self._slot().lock:
-            answer = self._process().ask(call, **fields)
-        return self._overruled(answer)
+            answer, arrays = self._process().ask(call, **fields)
+        return self._overruled(answer), arrays
 
     @property
     def context_columns(self) -> list[str] | None:
@@ -313,33 +299,34 @@ class Run:
         if quick and scans is not None:
             raise ValueError(f"scans: {scans} with quick, which runs no chains: leave one of the two out")
         schema = _frames.load(self)
-        with _folders.Temporary() as folder:
-            factors, out = _questions.Factors(self, times, None, folder), os.path.join(folder, "samples.npz")
-            optional = {
-                "given": _questions.given_texts(given, schema),
-                "times": factors.times,
-                "label": None if label is None else str(label),
-                "min_scans": None if scans is None else operator.index(scans),
-                "raw": bool(raw),
-                "quick": bool(quick),
-                "starts": None if starts is None else _family.starts_field(starts, schema, folder),
-                "rungs": None if rungs is None else operator.index(rungs),
-                "set": _list_keys(sampler=sampler, tempering=tempering),
-            }
-            fields = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed), "out": out}
-            fields |= {name: value for name, value in optional.items() if value}
-            is_separate = quick or (sampler or {}).get("kind") in ("gradient_descent", "nesterov")
-            is_separate = is_separate or fields.get("starts") not in (None, "reference", "subfamilies")
-            if replicas is None or replicas == 1 and (given or times or label is not None or is_separate or not self._has_ladder()):
-                found = self._ask("sample", trajectory_if_any=True, **fields)
-            else:
-                found = self._sample_on_replicas(operator.index(replicas), fields)
-            if "normalised" in found:  # only conditionals and products have it
-                found = _questions.checked(factors, out, found)
-                return self._typed(read_samples(out, found if found["normalised"] else {**found, "log_z": None}))
-            if (sampler or {}).get("reverse"):  # Noise has none of the columns' types.
-                return read_samples(out, found)
-            samples = self._typed(read_samples(out, found))
+        factors = _questions.Factors(self, times, None)
+        optional = {
+            "given": _questions.given_texts(given, schema),
+            "times": factors.times,
+            "label": None if label is None else str(label),
+            "min_scans": None if scans is None else operator.index(scans),
+            "raw": bool(raw),
+            "quick": bool(quick),
+            "starts": None if starts is None else _family.starts_field(starts, schema),
+            "rungs": None if rungs is None else operator.index(rungs),
+            "set": _list_keys(sampler=sampler, tempering=tempering),
+        }
+        fields: dict[str, Any] = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed)}
+        fields |= {name: value for name, value in optional.items() if value}
+        is_separate = quick or (sampler or {}).get("kind") in ("gradient_descent", "nesterov")
+        is_separate = is_separate or fields.get("starts") not in (None, "reference", "subfamilies")
+        if replicas is None or replicas == 1 and (given or times or label is not None or is_separate or not self._has_ladder()):
+            found, arrays, deferred = self._sample_in_session(fields)
+        else:
+            found, arrays, deferred = *self._sample_on_replicas(operator.index(replicas), fields), {}
+        if "normalised" in found:  # only conditionals and products have it
+            found = _questions.checked(factors, arrays["x"], found)
+            return self._typed(make_samples(arrays, found if found["normalised"] else {**found, "log_z": None}))
+        if (sampler or {}).get("reverse"):  # Noise has none of the columns' types.
+            return make_samples(arrays, found)
+        samples = self._typed(make_samples(arrays, found))
+        for name, value in deferred.items():
+            setattr(samples, name, value)
         samples._often_missing = [name for name, column in schema.items() if column.often_missing]
         if found.get("starts"):
             if found["status"] == "does_not_mix" or found.get("advice"):
@@ -351,16 +338,34 @@ class Run:
     def _has_ladder(self) -> bool:
         return int(run_files.setting(self.folder, "tempering", "rungs") or 1) > 1
 
-    def _sample_on_replicas(self, replicas: int, fields: dict[str, Any]) -> dict[str, Any]:
+    def _sample_in_session(self, fields: dict[str, Any]) -> tuple[dict[str, Any], _session.Arrays, dict[str, _session.Deferred]]:
+        """Answers a request for samples. The energies of a table take longer than its samples, so the last result has the attributes of
+        Samples that are computed when they are read."""
+        slot, deferred = self._slot(), {}
+        with slot.lock:
+            found, arrays = self._ask("sample", trajectory_if_any=True, **fields)
+            if not found.get("energies_deferred"):
+                return found, arrays, deferred
+            twin = copy.copy(self)  # It keeps the folder of a pickle, but not the session.
+            x = arrays["x"].copy()  # The caller may change the samples.
+            deferred["energy"] = slot.defer(lambda: twin.folder, lambda session: _score_samples(session, x))
+            if "trajectory" in arrays:
+                chains = arrays["trajectory"].copy()
+                deferred["sample_stats"] = slot.defer(lambda: twin.folder, lambda session: {"energy": _score_samples(session, chains)})
+        return found, arrays, deferred
+
+    def _sample_on_replicas(self, replicas: int, fields: dict[str, Any]) -> tuple[dict[str, Any], _session.Arrays]:
         """Answers a request for samples by the command, since a session is a single process."""
         has_chains = run_files.setting(self.folder, "loss", "kind") != "short_run"  # else each sample has its own
         flags = ["--replicas", replicas, *["--trajectory"] * has_chains, "--checkpoint", "none"]
-        for name, value in fields.items():
-            flags += [f"--{name.replace('_', '-')}={item}" for item in (value if isinstance(value, list) else [value])]
         events: dict[str, _program.Event] = {}
-        with _interrupted.with_samples(lambda: None):
+        with _folders.Temporary() as folder, _interrupted.with_samples(lambda: None):
+            out = os.path.join(folder, "samples.npz")
+            for name, value in {**fields, "out": out}.items():
+                value = value.save(folder) if isinstance(value, _session.Sent) else value
+                flags += [f"--{name.replace('_', '-')}={item}" for item in (value if isinstance(value, list) else [value])]
             _program.run("sample", "--run", self.folder, *flags, events=lambda event: events.update({event["event"]: event}))
-        return self._overruled(events["samples"])
+            return self._overruled(events["samples"]), _data.load_arrays(out)
 
     def fill(self, x: Any, **options: Any) -> _questions.Filled:
         """Fills the NaN of rows x [n, ...], or the missing values of a data frame; `kelvin.fill` describes the options."""
@@ -391,7 +396,7 @@ class Run:
         reference: the name of a sequence in the alignment, or a FASTA file with the wild type. figure: a file for the heat map.
         If some mutants cannot be scored, there is a KelvinWarning.
         """
-        return _family.mutants(self.folder, table, measured=measured, reference=reference, figure=figure)
+        return _family.mutants(self, table, measured=measured, reference=reference, figure=figure)
 
     def contacts(
         self,
@@ -409,7 +414,7 @@ class Run:
         numbering: "columns" or "residues", if the positions may be both. reference: as for mutants. figure: a file for the contact map.
         """
         return _family.contacts(
-            self.folder, distances, numbering=numbering, cutoff=cutoff, separation=separation, reference=reference, figure=figure
+            self, distances, numbering=numbering, cutoff=cutoff, separation=separation, reference=reference, figure=figure
         )
 
     def predict(
@@ -448,23 +453,19 @@ class Run:
         self, x: Any, call: str = "energy", context: Any = None, *, warns: bool = True, **fields: Any
     ) -> tuple[dict[str, Any], tuple[int, ...] | None]:
         """The arrays of `coordinator energies` with its summary, and the shape of x unless its columns were matched by their names."""
-        rows = _data.array(x)
-        with _folders.Temporary() as folder:
-            points, out = os.path.join(folder, "x.npy"), os.path.join(folder, "energies.npz")
-            schema = _frames.load(self)
-            words = rows.dtype.kind in "OMm" and _data.is_frame(x)
-            if words or _data.is_frame(x) and (_frames.has_columns_of(x, schema) or self._matches_by_name(x)):
-                points = _frames.write(x, schema, folder)
-            else:
-                np.save(points, rows if context is None else _conditional.as_rows(self, rows))
-            if context is not None:
-                fields["contexts"] = _conditional.write(self, context, folder)[0]
-            summary = self._ask(call, points=points, out=out, **fields)
-            _checks.unseen(summary)
-            if warns and summary.get("breaches"):
-                _findings.warn("broken_rules", "; ".join(summary["breaches"]))
-            with np.load(out) as found:
-                return dict(found, summary=summary), rows.shape if points.endswith(".npy") else None
+        schema, shape = _frames.load(self), None
+        if _data.is_frame(x) and (_frames.has_columns_of(x, schema) or _data.array(x).dtype.kind in "OMm" or self._matches_by_name(x)):
+            points = _frames.encode(x, schema)
+        else:
+            rows = _data.array(x)
+            points, shape = _session.Sent.of_array("x", rows if context is None else _conditional.as_rows(self, rows)), rows.shape
+        if context is not None:
+            fields["contexts"] = _conditional.encode(self, context)[0]
+        summary, found = self._ask(call, points=points, **fields)
+        _checks.unseen(summary)
+        if warns and summary.get("breaches"):
+            _findings.warn("broken_rules", "; ".join(summary["breaches"]))
+        return dict(found, summary=summary), shape
 
     def _matches_by_name(self, frame: Any) -> bool:
         """Reports whether a frame has all named columns of the model. It raises ValueError if it has other names."""
@@ -575,11 +576,15 @@ def _shape_states(states: np.ndarray, axes: int, shape: tuple[int, ...]) -> np.n
     return states.reshape(*states.shape[:axes], *shape)
 
 
-def read_samples(path: str, found: dict[str, Any], shape: tuple[int, ...] | None = None) -> Samples:
-    """The states in a file of `coordinator sample`, with the command's remarks. shape is the shape of a state, if it is known; one-hot
-    states of so many sites become whole numbers."""
-    with np.load(path) as file:
-        arrays = dict(file)
+def _score_samples(session: _session.Session, x: np.ndarray) -> np.ndarray:
+    """The energies [...] of a table's samples [..., dim]."""
+    points = _session.Sent.of_array("samples", x.reshape(-1, x.shape[-1]))
+    return session.ask("energy", points=points, of_samples=True)[1]["energy"].reshape(x.shape[:-1])
+
+
+def make_samples(arrays: _session.Arrays, found: dict[str, Any], shape: tuple[int, ...] | None = None) -> Samples:
+    """The states among the arrays of `coordinator sample`, with the command's remarks. shape is the shape of a state, if it is known;
+    one-hot states of so many sites become whole numbers."""
     if "trajectory_diverging" in arrays:
         arrays["trajectory_diverging"] = arrays["trajectory_diverging"].astype(bool)
     x, trajectory = arrays["x"], arrays.get("trajectory")

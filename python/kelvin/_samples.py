@@ -12,8 +12,11 @@ from typing import Any
 import numpy as np
 
 from ._frames import Schema
+from ._program import KelvinError, warn
+from ._session import Deferred
 
 _MAX_PICKLED = 1 << 24  # numbers of log likelihoods and predictions
+_DEFERRABLE = ("energy", "sample_stats")
 
 Groups = dict[str, dict[str, np.ndarray]]
 
@@ -42,6 +45,9 @@ class Samples(np.ndarray):
     energy [n] is E(x) of each state, chain [n] the number of its chain, log_z the logarithm of the integral of exp(-E) with its standard
     error log_z_error, and verdict says in words whether the chains have mixed. Values that do not exist are None. Copies and pickles keep
     all of them; selections and results of arithmetic are plain arrays. samples["name"] is a named column, or a site of a model.
+
+    The energies of a table's samples are computed when they are first read, or pickled. That needs the run's weights: if the Run is gone
+    and its folder was removed or trained further, reading them raises KelvinError.
     """
 
     energy: np.ndarray | None
@@ -79,7 +85,7 @@ class Samples(np.ndarray):
             setattr(self, name, None)
 
     def _found(self) -> dict[str, Any]:
-        return {name: getattr(self, name) for name in Samples.__annotations__}
+        return {name: vars(self)[name] for name in Samples.__annotations__}
 
     def copy(self, order: Any = "C") -> Samples:
         return Samples(self.x.copy(order), **copy.deepcopy(self._found()))
@@ -95,7 +101,14 @@ class Samples(np.ndarray):
         return self.copy("K")
 
     def __reduce_ex__(self, protocol: Any) -> tuple[Any, ...]:
-        return _unpickle, (self.x, self._found())
+        found = self._found()
+        for name in _DEFERRABLE:
+            try:
+                found[name] = getattr(self, name)
+            except KelvinError as refusal:  # The samples are worth more than their energies.
+                found[name] = None
+                warn(f"the pickle has no {name}: {refusal}")
+        return _unpickle, (self.x, found)
 
     def __getitem__(self, key: Any) -> Any:
         if not isinstance(key, str):
@@ -188,6 +201,21 @@ class Samples(np.ndarray):
                 return arviz.from_dict(**groups, **labels)
             except TypeError:  # since ArviZ 1
                 return arviz.from_dict(groups, **labels)
+
+
+def _deferrable(name: str) -> property:
+    """An attribute that may be set to a Deferred."""
+
+    def read(samples: Samples) -> Any:
+        if isinstance(value := vars(samples)[name], Deferred):
+            vars(samples)[name] = copy.deepcopy(value.get())
+        return vars(samples)[name]
+
+    return property(read, lambda samples, value: vars(samples).update({name: value}))
+
+
+for _name in _DEFERRABLE:
+    setattr(Samples, _name, _deferrable(_name))
 
 
 def element_names(name: str, shape: tuple[int, ...]) -> list[str]:

@@ -13,11 +13,11 @@ from typing import Any
 
 import numpy as np
 
-from . import _black_box, _comparison, _discrete, _functions, _interrupted, _models, _pools, _program, _server, _signals
+from . import _black_box, _comparison, _data, _discrete, _functions, _interrupted, _models, _pools, _program, _server, _signals
 from ._cancellation import Cancellation
 from ._journal import Journal
 from ._reference import Reference
-from ._run import read_samples
+from ._run import make_samples
 from ._samples import Samples
 
 _MAX_REASON = 200  # characters of the exporter's error in a note
@@ -180,7 +180,7 @@ class Sampling:
         return self._read()
 
     def _read(self) -> Samples:
-        return read_samples(self.file, self.found, self.example.shape[1:])
+        return make_samples(_data.load_arrays(self.file), self.found, self.example.shape[1:])
 
 
 def _add_advice(error: BaseException, advice: str) -> None:

@@ -39,7 +39,7 @@ from . import (
 )
 from ._progress import Progress
 from ._reference import jax_x64
-from ._run import Run, read_samples
+from ._run import Run, make_samples
 from ._samples import Samples
 from ._sampling import Sampling
 
@@ -263,11 +263,10 @@ def sample(
         others = (gradient, pool, bounds, prior, starts, names, scale, ess, log_z_error, time, max_calls, scans, out)
         if beta != 1 or replicas or len(periodic) or any(option is not None for option in others):
             return _sample_conditioned(shape, options)
-        with _folders.Temporary() as folder, _interrupted.with_samples(lambda: None):
-            factors = _questions.Factors(energy, times, shape, folder, sections)
+        with _interrupted.with_samples(lambda: None), _questions.Factors(energy, times, shape, sections) as factors:
             asked: list[object] = [f"--given={text}" for text in _questions.given_texts(given)]
             asked += ["--samples", n, "--seed", seed, *_ladder_flags(sections, n, None, None)]
-            return read_samples(*_questions.sample(factors, asked, folder), shape)
+            return make_samples(*_questions.sample(factors, asked), shape)
     flat_priors = [f"--flat-prior={name}" for name in sections.pop(_FLAT_PRIORS, ())]
     flags: list[object] = ["--samples", n, "--beta", beta, "--seed", seed, *_ladder_flags(sections, n, scans, scale)]
     flags += sites.flags if sites else ["--dim", size]

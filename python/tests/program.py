@@ -24,14 +24,24 @@ if "wait" in play:  # until it is interrupted, or the parent ends
         pass
 if sys.argv[1] == "session" and not play.get("exit"):
     print(json.dumps({"event": "ready"}), flush=True)
-    for line in sys.stdin:
+    for line in sys.stdin.buffer:
+        if line.startswith(b"@"):  # a file
+            sys.stdin.buffer.read(int(line.split()[1]))
+            continue
         asked = json.loads(line)
         with open(calls, "a", encoding="utf-8") as f:
             f.write(json.dumps(asked) + "\n")
-        answer = play[asked["call"]]
+        answer, arrays = play[asked["call"]], {}
         if "copy" in answer:
-            shutil.copy(answer["copy"], asked["out"])
-        print(json.dumps({"id": None, **answer}), flush=True)
+            import numpy
+
+            arrays = dict(numpy.load(answer["copy"]))
+        described = [{"name": name, "dtype": a.dtype.str, "shape": a.shape} for name, a in arrays.items()]
+        whole = json.dumps({"id": None, **answer, "arrays": described}).encode() + b"\n" + b"".join(a.tobytes() for a in arrays.values())
+        sys.stdout.buffer.write(whole[: answer.get("cut")])
+        sys.stdout.buffer.flush()
+        if "cut" in answer:
+            break
 if "copy" in play:  # the result of a command at its --out
     out = sys.argv[sys.argv.index("--out") + 1]
     with open(play["copy"], "rb") as f, open(out, "wb") as to:

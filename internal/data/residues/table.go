@@ -33,6 +33,11 @@ func ReadTable(path, encoding string) (*Table, error) {
 	if err != nil {
 		return nil, err
 	}
+	return DecodeTable(path, data, encoding)
+}
+
+// DecodeTable is [ReadTable] for the content of a file. path is its name in errors.
+func DecodeTable(path string, data []byte, encoding string) (_ *Table, err error) {
 	if packed, plain := gzip.NewReader(bytes.NewReader(data)); plain == nil {
 		data, err = files.ReadAll(packed, maxTable)
 	}

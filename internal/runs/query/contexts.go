@@ -167,13 +167,12 @@ func (m *Model) ContextSettings() (data datasets.Config, array string) {
 }
 
 // ReadContexts reads every row of a file as a context, in the file's order and units. Of a table with names it takes the context's columns.
-// data says how to read the file, and relative paths start at dir.
-func (m *Model) ReadContexts(data datasets.Config, dir string) (*datasets.Dataset, error) {
+func (m *Model) ReadContexts(f RowsFile) (*datasets.Dataset, error) {
 	if err := m.CheckContexts(true); err != nil {
 		return nil, err
 	}
 	own, seed := m.Context(), m.run.Parts.Config.Seed
-	d, err := datasets.AboutOf(own, nil).ToScore(data, seed, dir, datasets.View{Flat: true})
+	d, err := datasets.AboutOf(own, nil).ToScore(f.Data, seed, f.Dir, datasets.View{Flat: true, Content: f.Content})
 	switch {
 	case err != nil:
 		return nil, failed(WrongContext, "", "contexts: %s; a context of %s is %s", strings.TrimPrefix(err.Error(), "data: "), m.name, m.describeContext())
@@ -188,9 +187,9 @@ func (m *Model) ReadContexts(data datasets.Config, dir string) (*datasets.Datase
 
 // ReadContextsBeside is [Model.ReadContexts] for a file of rows y, in which only names can tell that it has their contexts too. Every
 // error has the code [NeedsContext].
-func (m *Model) ReadContextsBeside(data datasets.Config, dir string) (*datasets.Dataset, error) {
-	d, err := m.ReadContexts(data, dir)
-	if err != nil || !(data.Array != "" || data.Columns != nil || model.HasNames(d) && model.HasNames(m.Context())) {
+func (m *Model) ReadContextsBeside(f RowsFile) (*datasets.Dataset, error) {
+	d, err := m.ReadContexts(f)
+	if err != nil || !(f.Data.Array != "" || f.Data.Columns != nil || model.HasNames(d) && model.HasNames(m.Context())) {
 		return nil, m.CheckContexts(false)
 	}
 	return d, nil

@@ -29,6 +29,8 @@ type ScoreRequest struct {
 	ForRanking bool
 	OddCells   bool
 	Classes    bool // under the first model alone
+	// OfSamples asks only for the energies that a file of samples has, of points that the default model of tables has drawn.
+	OfSamples bool
 
 	// Contexts are those of a conditional model: one for each point, or one for all. Effort is that of their log Z.
 	Contexts *datasets.Dataset
@@ -57,6 +59,9 @@ func (s *Scores) Incomplete(i int) bool { return s.Missing != nil && s.Missing[i
 func (m *Model) Score(ctx context.Context, points *datasets.Dataset, r ScoreRequest) (s *Scores, err error) {
 	if err := m.checkScore(r); err != nil {
 		return nil, err
+	}
+	if r.OfSamples {
+		return m.scoreSamples(points, r)
 	}
 	if r.Contexts != nil {
 		return m.scoreGiven(ctx, points, r)

@@ -28,11 +28,18 @@ func (m *Model) Points(x []float64) *datasets.Dataset {
 	return points
 }
 
-// ReadPoints reads every row of a file for a run, in the file's order and units, with the columns, letters and words of the run's data. data
-// says how to read it, and relative paths start at dir. gaps is that of [datasets.View].
-func (m *Model) ReadPoints(data datasets.Config, dir, gaps string) (*datasets.Dataset, error) {
-	cfg := m.run.Parts.Config
-	about, view := datasets.AboutOf(m.run.Parts.Data, nil), datasets.View{Image: cfg.Model.Image, Flat: !cfg.Model.TakesImages(), Gaps: gaps}
+// RowsFile is a file of rows, and how it is read.
+type RowsFile struct {
+	Data    datasets.Config
+	Dir     string // where relative paths start
+	Content []byte // see [datasets.View]; nil for a file on a disk
+}
+
+// ReadPoints reads every row of a file for a run, in the file's order and units, with the columns, letters and words of the run's data. gaps
+// is that of [datasets.View].
+func (m *Model) ReadPoints(f RowsFile, gaps string) (*datasets.Dataset, error) {
+	cfg, data, dir := m.run.Parts.Config, f.Data, f.Dir
+	about, view := datasets.AboutOf(m.run.Parts.Data, nil), datasets.View{Image: cfg.Model.Image, Flat: !cfg.Model.TakesImages(), Gaps: gaps, Content: f.Content}
 	points, err := about.ToScore(data, cfg.Seed, dir, view)
 	// A first row with missing values looks like names, of which the training rows had none.
 	if err != nil && data.Header == nil && slices.Index(about.Columns, "1") == 0 {

@@ -1,6 +1,8 @@
 package query
 
 import (
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -23,6 +25,22 @@ func (m *Model) BrokenRules(points *datasets.Dataset) [][]string {
 		}
 	}
 	return broken
+}
+
+// scoreSamples returns the energies of a table's samples, whose values in the cells that a rule empties break no rule.
+func (m *Model) scoreSamples(points *datasets.Dataset, r ScoreRequest) (*Scores, error) {
+	asksMore := r.Gradients || r.LogProb || r.Outliers || r.OddCells || r.Classes || r.Contexts != nil || r.Product.multiplies()
+	if asksMore || points.Gaps != nil || m.run == nil || m.run.Parts.Table().Transform() == nil {
+		return nil, invalid(InvalidOption, "of-samples", "gives only energies, of complete rows of the default model of tables: leave it out")
+	}
+	scores, err := evaluate.ScoreRows(points, func(x []float64) (*sampling.PointEnergies, error) {
+		energy, err := m.run.Parts.Table().SampleEnergies(m.run.Trainer, x)
+		return &sampling.PointEnergies{Dim: points.Dim, Energy: energy}, err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &Scores{Scores: *scores}, nil
 }
 
 // Empty marks the numbers of the samples of a table whose cells a file leaves empty, [n][Dim]; nil if the model has no such cells.
