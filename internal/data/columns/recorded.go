@@ -13,6 +13,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
 // Form says which values a column of numbers can have. The zero value allows all real numbers.
@@ -294,7 +296,9 @@ func (f Form) String() string {
 // Outliers returns the range of a column without its gross outliers: at most a handful of values on each side, which are further from the
 // others than these are from each other. Such values are most likely typing errors or codes.
 func Outliers(values []float64) (lo, hi float64) {
-	usual := withoutOutliers(slices.Sorted(slices.Values(values)))
+	sorted := slices.Clone(values)
+	stats.SortFloats(sorted)
+	usual := withoutOutliers(sorted)
 	return usual[0], usual[len(usual)-1]
 }
 

@@ -150,11 +150,26 @@ func (b *booster) histograms(rows []int, columns []column) []gradient {
 	}
 	out := make([]gradient, size)
 	rest := out
-	for _, c := range columns {
+	take := func(c column) (bins []uint8, sums []gradient) {
+		sums, rest = rest[:c.numBins], rest[c.numBins:]
+		return c.bins[:len(b.gradients)], sums
+	}
+	for ; len(columns) >= 3; columns = columns[3:] { // The sums of one column often wait for each other.
+		bins0, sums0 := take(columns[0])
+		bins1, sums1 := take(columns[1])
+		bins2, sums2 := take(columns[2])
 		for _, i := range rows {
-			rest[c.bins[i]].add(b.gradients[i])
+			g := b.gradients[i]
+			sums0[bins0[i]].add(g)
+			sums1[bins1[i]].add(g)
+			sums2[bins2[i]].add(g)
 		}
-		rest = rest[c.numBins:]
+	}
+	for _, c := range columns {
+		bins, sums := take(c)
+		for _, i := range rows {
+			sums[bins[i]].add(b.gradients[i])
+		}
 	}
 	return out
 }
@@ -198,16 +213,17 @@ type split struct {
 
 // partition moves the left rows to the front, and returns their number. It keeps their order, in which memory is read fastest.
 func (s *split) partition(rows, spare []int) (left int) {
-	right := spare[:0]
-	for _, i := range rows {
+	right := 0
+	for _, i := range rows { // without a branch, which could not be predicted
+		rows[left], spare[right] = i, i
+		isLeft := 0
 		if s.left[s.bins[i]] {
-			rows[left] = i
-			left++
-		} else {
-			right = append(right, i)
+			isLeft = 1
 		}
+		left += isLeft
+		right += 1 - isLeft
 	}
-	copy(rows[left:], right)
+	copy(rows[left:], spare[:right])
 	return left
 }
 

@@ -39,35 +39,67 @@ func (t *table) calibrate(s *mixturefit.Search, folds []mixturefit.Parts, kinds 
 	return s, best
 }
 
-// marginal is the distribution function of a coordinate.
-type marginal func(z float64) float64
+// marginal is the distribution of a coordinate, a mixture of normal ones.
+type marginal []struct{ weight, mean, std float64 }
 
-func marginalOf(m *em.Mixture, j int) marginal {
-	return func(z float64) (p float64) {
-		for k, factor := range m.Factors {
-			each := len(factor) / m.Dim
-			distance := (z - m.Means[k][j]) / floats.Norm(factor[j*each:][:each], 2)
-			for w, width := range m.Tails.Widths {
-				p += float64(m.Weights[k] * m.Tails.Shares[w] * distuv.UnitNormal.CDF(distance/width))
-			}
+func marginalOf(m *em.Mixture, j int) (terms marginal) {
+	for k, factor := range m.Factors {
+		each := len(factor) / m.Dim
+		std := floats.Norm(factor[j*each:][:each], 2)
+		for w, width := range m.Tails.Widths {
+			terms = append(terms, marginal{{m.Weights[k] * m.Tails.Shares[w], m.Means[k][j], std * width}}...)
 		}
-		return p
 	}
+	return terms
 }
 
-// quantiles returns the quantiles for increasing normal scores, by bisection. They are increasing numbers of float32.
-func (below marginal) quantiles(scores []float64) []float64 {
-	const reach, halvings = 64.0, 28
-	out := slices.Clone(scores)
-	last := float32(-reach)
-	for i, score := range scores {
-		p, z, step := distuv.UnitNormal.CDF(score), 0.0, reach
-		for range halvings {
-			step /= 2
-			z += math.Copysign(step, p-below(z))
+// at returns the distribution function and the density.
+func (m marginal) at(z float64) (below, density float64) {
+	const reach = 9 // standard deviations, beyond which float64 shows no mass
+	for _, term := range m {
+		switch t := (z - term.mean) / term.std; {
+		case t > reach:
+			below += term.weight
+		case t > -reach:
+			below += float64(term.weight * distuv.UnitNormal.CDF(t))
+			density += term.weight * math.Exp(-t*t/2) / term.std
 		}
+	}
+	return below, density / math.Sqrt(2*math.Pi)
+}
+
+// quantiles returns the quantiles for increasing normal scores. They are increasing numbers of float32.
+func (m marginal) quantiles(scores []float64) []float64 {
+	out := slices.Clone(scores)
+	last, z := float32(-maxQuantile), 0.0
+	for i, score := range scores {
+		z = m.findQuantile(distuv.UnitNormal.CDF(score), z)
 		last = max(float32(z), math.Nextafter32(last, math.MaxFloat32))
 		out[i] = float64(last)
 	}
 	return out
+}
+
+const maxQuantile = 64.0
+
+// findQuantile uses Newton's method from z on, and bisection where that leaves the interval that is known to have the quantile.
+func (m marginal) findQuantile(p, z float64) float64 {
+	const maxSteps, tolerance = 60, 1e-7
+	low, high := -maxQuantile, maxQuantile
+	for range maxSteps {
+		below, density := m.at(z)
+		step := (p - below) / density
+		if math.Abs(step) < tolerance {
+			return z + step
+		}
+		if below < p {
+			low = z
+		} else {
+			high = z
+		}
+		if z += step; !(z > low && z < high) {
+			z = (low + high) / 2
+		}
+	}
+	return z
 }
