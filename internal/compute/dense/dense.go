@@ -3,9 +3,13 @@
 //
 //	b := dense.NewFactor(numbers, inner, columns)
 //	b.Product(out, a) // out = a·b
+//
+// It also has the arithmetic of all mixtures on the host: [Mahalanobis] measures rows, [Terms] turns the distances into densities and
+// responsibilities, and [Scatter] sums the moments of a component.
 package dense
 
 import (
+	"math"
 	"slices"
 	"sync"
 	"unsafe"
@@ -47,7 +51,7 @@ func (f *Factor) Product(out, a []float32) { f.product(out, a, len(a)/f.inner, f
 // product is Product for a left factor of n rows whose element (i, k) is a[i·rowStride + k·innerStride].
 func (f *Factor) product(out, a []float32, n, rowStride, innerStride int) {
 	set, room := lanes.Best(), min(n, rowsAtOnce)+2*lanes.Panel // kernels write whole panels, and a little beyond them
-	memory := scratches.Get().(*scratch)
+	memory := takeScratch()
 	defer scratches.Put(memory)
 	panels := grow(&memory.panels, room*f.inner)
 	result := grow(&memory.result, room*f.width)
@@ -71,9 +75,17 @@ func (f *Factor) product(out, a []float32, n, rowStride, innerStride int) {
 
 // scratch is the memory of a product, which takes as long to allocate as a small product to compute. bias stays zero.
 type scratch struct {
+	calculator
 	panels, result, bias []float32
 	rows, squares        []float32 // of [Mahalanobis]
-	ops                  []lanes.Op
+	terms, offsets, tops []float32 // of [Terms]
+}
+
+// takeScratch returns one that should be put back into scratches.
+func takeScratch() *scratch {
+	memory := scratches.Get().(*scratch)
+	memory.set = lanes.Best()
+	return memory
 }
 
 var scratches = sync.Pool{New: func() any { return new(scratch) }}
@@ -81,7 +93,7 @@ var scratches = sync.Pool{New: func() any { return new(scratch) }}
 // grow returns an aligned buffer, which it replaces if that has fewer than n numbers.
 func grow(buffer *[]float32, n int) []float32 {
 	if len(*buffer) < n {
-		*buffer = aligned(n)
+		*buffer = aligned(max(n, len(*buffer)*5/4))
 	}
 	return *buffer
 }
@@ -121,9 +133,17 @@ func InvertLower(lower []float64, dim int) []float64 {
 	for i := range dim { // Whole rows stay in the cache, where the columns of a wide matrix would not.
 		row := out[i*dim:][:i+1]
 		row[i] = 1
-		for m, factor := range lower[i*dim:][:i] {
+		m := 0
+		for ; m+4 <= i; m += 4 { // Four rows at once, with the zeros right of their diagonal.
+			f, part := [4]float64(lower[i*dim+m:]), row[:m+4]
+			a, b, c, d := out[m*dim:][:len(part)], out[(m+1)*dim:][:len(part)], out[(m+2)*dim:][:len(part)], out[(m+3)*dim:][:len(part)]
+			for j, v := range part {
+				part[j] = v - float64(f[0]*a[j]) - float64(f[1]*b[j]) - float64(f[2]*c[j]) - float64(f[3]*d[j])
+			}
+		}
+		for ; m < i; m++ {
 			for j, v := range out[m*dim:][:m+1] {
-				row[j] -= float64(factor * v)
+				row[j] -= float64(lower[i*dim+m] * v)
 			}
 		}
 		for j := range row {
@@ -131,6 +151,40 @@ func InvertLower(lower []float64, dim int) []float64 {
 		}
 	}
 	return out
+}
+
+// Cholesky returns the lower triangular root [dim·dim] of a symmetric matrix, given as the rows of its lower triangle one after another, with
+// a ridge added to its diagonal. ok is false unless that is positive definite.
+func Cholesky(packed []float64, dim int, ridge float64) (lower []float64, ok bool) {
+	lower = make([]float64, dim*dim)
+	for i := range dim {
+		given, row := packed[i*(i+1)/2:], lower[i*dim:]
+		for j := range i {
+			row[j] = (given[j] - dot(row[:j], lower[j*dim:])) / lower[j*dim+j]
+		}
+		rest := given[i] + ridge - dot(row[:i], row)
+		if row[i] = math.Sqrt(rest); !(rest > 0) {
+			return lower, false
+		}
+	}
+	return lower, true
+}
+
+// dot has four sums, which do not wait for each other, and the same bits on every architecture.
+func dot(a, b []float64) float64 {
+	var s0, s1, s2, s3 float64
+	b = b[:len(a)]
+	i := 0
+	for ; i < len(a)-3; i += 4 {
+		s0 += float64(a[i] * b[i])
+		s1 += float64(a[i+1] * b[i+1])
+		s2 += float64(a[i+2] * b[i+2])
+		s3 += float64(a[i+3] * b[i+3])
+	}
+	for ; i < len(a); i++ {
+		s0 += float64(a[i] * b[i])
+	}
+	return (s0 + s1) + (s2 + s3)
 }
 
 // aligned returns n zeros that begin at a multiple of 64 bytes.

@@ -1,6 +1,7 @@
 package dense
 
 import (
+	"math"
 	"slices"
 	"testing"
 
@@ -35,6 +36,41 @@ func TestProductsOfWholeNumbers(t *testing.T) {
 		}
 		if !slices.Equal(Gram(a, inner), gram) {
 			t.Errorf("%v: wrong Gram matrix", size)
+		}
+	}
+}
+
+func TestDensitiesOfKnownDistributions(t *testing.T) {
+	normal := func(x, std float64) float64 { return math.Exp(-x*x/(2*std*std)) / (std * math.Sqrt(2*math.Pi)) }
+	cauchy := func(x, width float64) float64 { return width / (math.Pi * (width*width + x*x)) }
+	xs := rng.New(1, rng.Sample, 0, 0).Normals(BlockRows + 3)
+	squares := make([]float32, 2*len(xs))
+	NewMahalanobis([]float64{0}, [][]float64{{0}, {3}}, func(k int) []float64 { return []float64{1 / float64(k+1)} }).Squares(squares, xs)
+	for name, tc := range map[string]struct {
+		terms   *Terms
+		density func(x float64) float64
+	}{
+		"Gaussian": {
+			NewGaussianTerms(GaussianPeaks([]float64{0.25, 0.75}, [][]float64{{1}, {2}}, 1), []float64{0.9, 0.1}, []float64{1, 3}, 1),
+			func(x float64) float64 {
+				return 0.25*(0.9*normal(x, 1)+0.1*normal(x, 3)) + 0.75*(0.9*normal(x-3, 2)+0.1*normal(x-3, 6))
+			},
+		},
+		"Cauchy": {
+			NewStudentTerms([]float64{math.Log(0.25 * cauchy(0, 1)), math.Log(0.75 * cauchy(0, 6))}, []float64{1, 1}, []float64{1, 9}, 1),
+			func(x float64) float64 { return 0.25*cauchy(x, 1) + 0.75*cauchy(x-3, 6) },
+		},
+	} {
+		logs := make([]float64, len(xs))
+		tc.terms.LogDensities(logs, squares)
+		pairs := AllPairs(len(xs), 2)
+		byComponent := aligned(padded(len(squares)))[:len(squares)]
+		copy(byComponent, Transposed(squares, 2))
+		weighed := tc.terms.Weigh(Measured{pairs, len(xs), byComponent, make([]float32, len(squares))}, 40)
+		for i, x := range xs {
+			if want := math.Log(tc.density(x)); math.Abs(logs[i]-want) > 2e-6 || math.Abs(weighed.LogDensities[i]-want) > 2e-6 {
+				t.Fatalf("%s at %g: %g, and %g in an E step, want %g", name, x, logs[i], weighed.LogDensities[i], want)
+			}
 		}
 	}
 }

@@ -210,21 +210,18 @@ func (m *Model) LogProbs(into []float64, values []int) {
 	floats.AddConst(pairs, into)
 }
 
-// LogProbsOf is [Model.LogProbs] for some components, [len(into)].
-func (m *Model) LogProbsOf(into []float64, components, values []int) {
-	pairs, all := 0.0, m.Components()
-	clear(into)
+// LogCouplings returns the part of log P(values | k) that [Model.Unary] lacks, for rows [n·columns], [n].
+func (m *Model) LogCouplings(rows []int) []float64 {
+	columns := len(m.Columns)
+	sums := make([]float64, len(rows)/columns)
 	for i := range m.Columns {
-		c := &m.Columns[i]
-		pairs += m.logCouplings[i][c.parentValue(values)*c.Size()+values[i]]
-		unary := m.unary[i][values[i]*all:]
-		for at, k := range components {
-			into[at] += unary[k]
+		c, logs := &m.Columns[i], m.logCouplings[i]
+		for row := range sums {
+			values := rows[row*columns:]
+			sums[row] += logs[c.parentValue(values)*c.Size()+values[i]]
 		}
 	}
-	for at := range into {
-		into[at] += pairs
-	}
+	return sums
 }
 
 // LogNoise is the log density of the noise r.

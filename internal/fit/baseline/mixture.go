@@ -63,7 +63,7 @@ func (t *Task) Mixture(ctx context.Context) (_ Estimate, ok bool) {
 	rows := t.train[:min(t.numRows(), finalRows*n)*t.dim]
 	m := best.mixture.For(t.withNoise(rows), em.Normal()).Improved(rows, best.options)
 	k := len(m.Weights)
-	return t.inUnits(Estimate{Name: MixtureName, Setting: Components(k), LogDensity: m.Distances(t.test, k).LogDensity(best.tails)}), true
+	return t.inUnits(Estimate{Name: MixtureName, Setting: Components(k), LogDensity: m.Distances(t.test).LogDensity(best.tails)}), true
 }
 
 // DiagonalMixture fits up to 16 Gaussians with diagonal covariances, which start as a Gaussian scale mixture. It is meant for photographs
@@ -76,7 +76,7 @@ func (t *Task) DiagonalMixture() Estimate {
 	rows := t.withNoise(t.train) // without their noise, rows would go to components of too little contrast
 	m := em.ByNorm(rows, t.dim, k).Improved(rows, o)
 	k = len(m.Weights)
-	return t.inUnits(Estimate{Name: MixtureName, Setting: Components(k) + ", diagonal", LogDensity: m.Distances(t.test, k).LogDensity(em.Normal())})
+	return t.inUnits(Estimate{Name: MixtureName, Setting: Components(k) + ", diagonal", LogDensity: m.Distances(t.test).LogDensity(em.Normal())})
 }
 
 // candidate is a mixture with the settings that suit the validation rows, and their mean log density.
@@ -98,7 +98,7 @@ func (t *Task) fitMixture(fit, validation []float64, k int) candidate {
 	for _, shrinkage := range shrinkages {
 		o.Shrink = shrinkage * float64(t.dim)
 		c := candidate{mixture: start.Improved(fit, o), options: o}
-		c.tails, c.likelihood = c.mixture.Distances(validation, len(c.mixture.Weights)).BestTails()
+		c.tails, c.likelihood = c.mixture.Distances(validation).BestTails()
 		if !(c.likelihood > best.likelihood) {
 			break
 		}

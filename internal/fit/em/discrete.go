@@ -6,19 +6,33 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // This file has what EM does for rows that have discrete columns beside their numbers.
 
+// discreteRows has the values of the discrete columns.
+type discreteRows struct {
+	*categorical.Rows
+	codes [][]int32 // [columns][n]: each value, plus the sizes of the columns before its own
+}
+
 // WithValues returns the mixture for rows whose discrete columns have these values, [n·columns]. Without such columns it returns m.
 func (m *Mixture) WithValues(values []int) *Mixture {
 	if m.Discrete == nil {
 		return m
 	}
-	out := *m
-	out.values = m.Discrete.Count(values)
+	out, columns, first := *m, m.Discrete.Columns, 0
+	out.values = &discreteRows{Rows: m.Discrete.Count(values)}
+	for c := range columns {
+		codes := make([]int32, len(values)/len(columns))
+		for i := range codes {
+			codes[i] = int32(first + values[i*len(columns)+c])
+		}
+		out.values.codes, first = append(out.values.codes, codes), first+columns[c].Size()
+	}
 	return &out
 }
 
@@ -27,44 +41,46 @@ func (m *Mixture) valuesOf(row int) []int {
 	return m.values.Values[row*columns:][:columns]
 }
 
-// scalesAt returns scales with the log probabilities of a row's discrete values, [K]. It may use the buffer [K].
-func (m *Mixture) scalesAt(row int, buffer []float64) []float64 {
+// tabulateDiscrete returns what each code adds to the log density in each component; nil without discrete columns.
+func (m *Mixture) tabulateDiscrete() *dense.Table {
 	if m.Discrete == nil {
-		return m.scales
+		return nil
 	}
-	m.Discrete.LogProbs(buffer, m.valuesOf(row))
-	floats.Add(buffer, m.scales)
-	return buffer
+	var logs []float64
+	for c := range m.Discrete.Columns {
+		logs = append(logs, m.Discrete.Unary(c)...)
+	}
+	return dense.NewTable(logs, len(m.Weights))
 }
 
-// scalesOf is [Mixture.scalesAt] for some components, [len(components)], which it writes into the buffer.
-func (m *Mixture) scalesOf(row int, components []int, buffer []float64) []float64 {
-	buffer = buffer[:len(components)]
-	if clear(buffer); m.Discrete != nil {
-		m.Discrete.LogProbsOf(buffer, components, m.valuesOf(row))
+// logCouplings returns what the discrete columns of each row add to its log density in all components; nil without them.
+func (m *Mixture) logCouplings() []float64 {
+	if m.Discrete == nil {
+		return nil
 	}
-	for at, c := range components {
-		buffer[at] += m.scales[c]
-	}
-	return buffer
+	return m.Discrete.LogCouplings(m.values.Values)
 }
 
 // maximisedDiscrete is the M step of the discrete columns, for the components that are kept.
 func (m *Mixture) maximisedDiscrete(kept []int, prior float64) *categorical.Model {
 	columns := m.Discrete.Columns
-	masses := make([][]float64, len(columns))
-	for c := range masses {
+	masses, first := make([][]float64, len(columns)), 0
+	for c := range columns {
+		size := columns[c].Size()
 		masses[c] = make([]float64, len(columns[c].Fields))
-	}
-	for i, shares := range m.shares {
-		for c, v := range m.valuesOf(i) {
-			own, size := masses[c][v:], columns[c].Size()
-			for _, s := range shares {
-				own[int(s.of)*size] += s.mass
+		for part, shares := range m.shares {
+			codes := m.values.codes[c][part*partRows:]
+			for k := range m.Weights {
+				from, to := shares.Range(k)
+				own, ofPairs := masses[c][k*size:], shares.Masses[from:to]
+				for at, row := range shares.Rows[from:to] {
+					own[int(codes[row])-first] += float64(ofPairs[at])
+				}
 			}
 		}
+		first += size
 	}
-	return m.Discrete.Maximised(m.values, masses, kept, prior)
+	return m.Discrete.Maximised(m.values.Rows, masses, kept, prior)
 }
 
 // splitLargest is [Mixture.Split] with discrete columns. It cuts the largest components across the first principal axis of their numbers
@@ -80,7 +96,7 @@ func (m *Mixture) splitLargest(rows []float64, members [][]int, k int, o Options
 		origins[c] = c
 	}
 	bySize := slices.SortedStableFunc(slices.Values(origins), func(a, b int) int { return cmp.Compare(len(members[b]), len(members[a])) })
-	assignment := make([]int, len(m.shares))
+	assignment := make([]int, m.rows)
 	for _, c := range bySize {
 		for _, i := range members[c] {
 			assignment[i] = c

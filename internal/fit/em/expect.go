@@ -2,215 +2,193 @@ package em
 
 import (
 	"math"
+	"slices"
 
-	"gonum.org/v1/gonum/floats"
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 )
 
-// This file has the E step. Most components are far from most rows, so a distance is abandoned as soon as its term is certain to count as 0.
-// That changes no result.
+// This file has the E step. Most components are far from most rows. So a product of all rows with all components only screens the pairs, and
+// the near ones are measured again and weighed. No bit depends on the rounding of the screen, which may therefore run on any device.
 
-// square returns the squared Mahalanobis distance of a row from component c, or a part of it that is above limit. apart is memory for Dim numbers.
-func (m *Mixture) square(c int, row, apart []float64, limit float64) (sum float64) {
-	mean, inverse := m.Means[c][:len(apart)], m.inverse[c]
-	for j, v := range row[:len(apart)] {
-		apart[j] = v - mean[j]
-		z := 0.0
-		switch {
-		case m.Diagonal:
-			z = inverse[j] * apart[j]
-		case j >= vectors:
-			z, inverse = floats.Dot(inverse[:j+1], apart[:j+1]), inverse[j+1:]
-		default:
-			line := inverse[:j+1]
-			for l, v := range apart[:len(line)] {
-				z += float64(line[l] * v)
-			}
-			inverse = inverse[j+1:]
-		}
-		if sum += float64(z * z); sum > limit {
-			break
-		}
-	}
-	return sum
+// A Device returns the squared distances ‖Wₖ(x − mₖ)‖² of rows from K components in the precision of float32, [n·K]. They have means [K][dim]
+// and whitenings [K][triangle], the rows of lower triangles one after another. It returns nil to leave the work to the host, and is safe for
+// concurrent use.
+type Device func(rows dense.Rows, means, whitenings [][]float64) []float32
+
+const (
+	// partRows are the work of one goroutine at a time, and stay in its cache.
+	partRows = 2048
+	// With so few components, a screen takes longer than it saves.
+	fewComponents = 2
+	// deviceMargin widens the screen of a device, in nats, since it sums in another order.
+	deviceMargin = 2
+)
+
+func countParts(rows int) int { return (rows + partRows - 1) / partRows }
+
+// expectation has what the parts of an E step share.
+type expectation struct {
+	*Mixture
+	rows      dense.Rows
+	distances *dense.Mahalanobis
+	terms     *dense.Terms
+	table     *dense.Table // of the discrete columns; nil for none
+
+	earlier  []dense.Shares // of each part in the M step before; nil if the rows had no part in it
+	onDevice []float32      // the result of the Device; nil if the host screens
 }
 
-// expectAll finds the responsibilities and the likelihood. earlier, which may be nil, has responsibilities that say where to look first.
-func (m *Mixture) expectAll(rows []float64, earlier [][]share, sparse bool) {
+func (m *Mixture) newExpectation(rows dense.Rows, earlier []dense.Shares) *expectation {
+	e := &expectation{Mixture: m, rows: rows, earlier: earlier, distances: m.prepareDistances(m.Means, m.inverse), table: m.tabulateDiscrete()}
+	peaks := dense.GaussianPeaks(m.Weights, m.Factors, m.Dim)
+	if m.students != nil {
+		e.terms = m.students.prepareTerms(peaks, m.Dim)
+	} else {
+		e.terms = dense.NewGaussianTerms(peaks, m.Tails.Shares, m.Tails.Widths, m.Dim)
+	}
+	return e
+}
+
+func (m *Mixture) prepareDistances(means, whitenings [][]float64) *dense.Mahalanobis {
+	return dense.NewMahalanobis(make([]float64, m.Dim), means, func(c int) []float64 { return whitenings[c] })
+}
+
+// expectAll finds the responsibilities and the likelihood. earlier has those with which the M step has made m, or is nil.
+func (m *Mixture) expectAll(rows dense.Rows, earlier []dense.Shares, sparse bool) {
 	cutoff := float64(exactCutoff)
 	if sparse {
 		cutoff = sparseCutoff
 	}
-	squares := m.squaresByProducts(rows)
-	m.expect(rows, cutoff, func(e *expectation, i int, row []float64) {
-		if squares != nil {
-			e.known = squares[i*len(m.Weights):]
-		}
-		if earlier != nil {
-			e.earlier = earlier[i]
-		}
-		scales := m.scalesAt(i, e.buffer)
-		if c := likeliest(earlier, i); c < len(scales) {
-			e.try(c, scales[c], row)
-			e.forget() // it keeps its place in the sums
-		}
-		if m.students != nil && squares != nil {
-			e.tryStudents(scales, row)
-			return
-		}
-		for c, scale := range scales {
-			if scale+e.peak >= e.floor {
-				e.try(c, scale, row)
-			}
-		}
+	e := m.newExpectation(rows, earlier)
+	if m.Device != nil && !m.Diagonal && len(m.Weights) > fewComponents {
+		e.onDevice = m.Device(rows, m.Means, m.inverse)
+	}
+	m.shortlist, m.age = nil, 0
+	if m.students == nil || len(m.Weights) <= 2*refresh {
+		e.weigh(cutoff, func(part int) dense.Measured { return e.measure(part, e.screen(part, cutoff)) })
+		return
+	}
+	m.shortlist = make([]dense.Pairs, countParts(rows.Len()))
+	wider := cutoff + float64(shortlistReach*math.Sqrt(float64(m.Dim)))
+	e.weigh(cutoff, func(part int) dense.Measured {
+		pairs := e.measure(part, e.screen(part, wider))
+		m.shortlist[part] = e.terms.Select(pairs, wider)
+		return pairs
 	})
 }
 
-// likeliest returns the component with the largest responsibility for row i; 0 if there are none.
-func likeliest(shares [][]share, i int) int {
-	var best share
-	if shares == nil {
-		return 0
-	}
-	for _, s := range shares[i] {
-		if s.mass > best.mass {
-			best = s
+// expectAmong is a sparse [Mixture.expectAll] without a screen, for the mixture that an M step has made of an earlier one.
+func (m *Mixture) expectAmong(rows dense.Rows, earlier *Mixture) {
+	m.shortlist, m.age = earlier.shortlist, earlier.age+1
+	e := m.newExpectation(rows, earlier.shares)
+	e.weigh(sparseCutoff, func(part int) dense.Measured {
+		if m.shortlist != nil {
+			return e.measure(part, m.shortlist[part])
 		}
-	}
-	return int(best.of)
-}
-
-// expectAmong is a sparse [Mixture.expectAll] in which a row only gets the components that it has in among.
-func (m *Mixture) expectAmong(rows []float64, among [][]share) {
-	m.expect(rows, sparseCutoff, func(e *expectation, i int, row []float64) {
-		e.listed, e.earlier = e.listed[:0], among[i]
-		for _, s := range among[i] {
-			e.listed = append(e.listed, int(s.of))
-		}
-		for at, scale := range m.scalesOf(i, e.listed, e.buffer) {
-			e.try(e.listed[at], scale, row)
-		}
+		return e.measure(part, earlier.shares[part].Pairs)
 	})
 }
 
-// expect makes an E step. tryAll calls [expectation.try] for the candidates of row i.
-func (m *Mixture) expect(rows []float64, cutoff float64, tryAll func(e *expectation, i int, row []float64)) {
-	n := len(rows) / m.Dim
-	var all [parts]*expectation
-	m.shares = make([][]share, n)
-	inParts(n, n*len(m.Weights)*m.triangle(), func(part, from, to int) {
-		e := m.newExpectation(cutoff)
-		for i := from; i < to; i++ {
-			e.forget()
-			e.floor = math.Inf(-1)
-			tryAll(e, i, rows[i*m.Dim:])
-			m.shares[i] = e.finishRow(to - i)
-		}
-		all[part] = e
+// weigh sets the responsibilities, the likelihood and the sums of the mixture. measure returns the pairs of a part that may count.
+func (e *expectation) weigh(cutoff float64, measure func(part int) dense.Measured) {
+	m, n := e.Mixture, e.rows.Len()
+	parts := make([]dense.Weighed, countParts(n))
+	sideBySide(len(parts), n*len(m.Weights)*m.triangle(), func(part int) {
+		parts[part] = e.terms.Weigh(measure(part), cutoff)
 	})
-	m.Likelihood, m.sums = 0, moments{}
-	for _, e := range all {
-		m.Likelihood += e.density / float64(n)
-		floats.Add(m.sums.mass[:], e.sums.mass[:])
-		floats.Add(m.sums.squares[:], e.sums.squares[:])
+	m.rows, m.shares, m.Likelihood, m.sums = n, nil, 0, moments{}
+	for _, part := range parts {
+		m.shares = append(m.shares, part.Shares)
+		m.Likelihood += sum(part.LogDensities) / float64(n)
+		m.sums.add(part.WidthSums)
 	}
+	m.Likelihood += sum(m.logCouplings()) / float64(n)
 	if m.students != nil {
 		m.students = m.students.fit(m.shares, m.Dim)
 	}
 }
 
-// expectation is the E step of one goroutine.
-type expectation struct {
-	of               *Mixture
-	cutoff           float64
-	logs, precisions []float64 // of each width
-	reaches          []float64 // 2/precision
-	peak             float64   // the largest of logs
-
-	// Of the current row: the components that may count, their squared distances and their terms, [components·widths].
-	components     []int
-	squares, terms []float64
-	known          []float32 // its squared distances from all components; nil if they are computed as needed
-	earlier        []share   // its responsibilities in the M step before; nil if it had no part in that
-	floor          float64   // a term below it counts as 0
-
-	sums    moments
-	density float64 // sum of the rows' log densities
-
-	apart, buffer []float64
-	listed        []int
-	memory        []share
-}
-
-func (m *Mixture) newExpectation(cutoff float64) *expectation {
-	logs := m.Tails.logs(m.Dim)
-	e := &expectation{of: m, cutoff: cutoff, logs: logs[:len(m.Tails.Widths)], apart: make([]float64, m.Dim), buffer: make([]float64, len(m.Weights))}
-	for _, s := range m.Tails.Widths {
-		e.precisions, e.reaches = append(e.precisions, 1/(s*s)), append(e.reaches, 2*s*s)
+// screen returns at least the pairs of a part that have a term less than cutoff nats below the largest of their row.
+func (e *expectation) screen(part int, cutoff float64) dense.Pairs {
+	rows, k := e.rows.Slice(part*partRows, partRows), len(e.Weights)
+	if k <= fewComponents || math.IsInf(cutoff, 1) {
+		return dense.AllPairs(rows.Len(), k)
 	}
-	e.peak = floats.Max(e.logs)
-	if m.students != nil {
-		e.peak = math.Inf(1)
+	if e.onDevice != nil {
+		cutoff += deviceMargin
 	}
-	return e
-}
-
-// forget removes the components of the current row, but keeps its floor.
-func (e *expectation) forget() {
-	e.components, e.squares, e.terms = e.components[:0], e.squares[:0], e.terms[:0]
-}
-
-// try adds component c, whose log density at its mean is scale, to the current row, unless all its terms are below the floor.
-func (e *expectation) try(c int, scale float64, row []float64) {
-	const margin = 1e-9 // relative, for the rounding of the limit
-	if e.of.students != nil {
-		e.tryStudent(c, scale, row)
-		return
-	}
-	limit := 0.0
-	for w, reach := range e.reaches {
-		if l := (scale + e.logs[w] - e.floor) * reach; l > limit {
-			limit = l
+	block := e.terms.NewBlock()
+	defer block.Close()
+	sets := make([]uint64, (rows.Len()+dense.BlockRows-1)/dense.BlockRows*k)
+	own := e.listOwnRows(part)
+	for first := 0; first < rows.Len(); first += dense.BlockRows {
+		some, ofBlock := rows.Slice(first, dense.BlockRows), sets[first/dense.BlockRows*k:][:k]
+		if e.onDevice != nil {
+			block.Load(e.onDevice[(part*partRows+first)*k:][:some.Len()*k])
+		} else {
+			block.Measure(e.distances, some)
+		}
+		if e.table != nil {
+			block.LookUp(e.table, e.values.codes, part*partRows+first)
+		}
+		for c := range own {
+			own[c].leaveOutOfBlock(block.Squares(c), first)
+		}
+		block.FindNear(ofBlock, cutoff)
+		for c := range own {
+			ofBlock[c] |= own[c].inBlock
 		}
 	}
-	var square float64
-	if e.known != nil {
-		square = float64(e.known[c])
-	} else {
-		square = e.of.square(c, row, e.apart, limit)
-	}
-	if square > limit {
-		return
-	}
-	e.components, e.squares = append(e.components, c), append(e.squares, square)
-	for w, precision := range e.precisions {
-		term := scale + e.logs[w] - float64(0.5*square*precision)
-		e.terms = append(e.terms, term)
-		if floor := term - e.cutoff - margin*(e.cutoff+square+math.Abs(term)); floor > e.floor {
-			e.floor = floor
-		}
-	}
+	return dense.NewPairs(sets, k)
 }
 
-// finishRow returns the responsibilities for the current row, and adds it to the sums. So many rows are left, with this one.
-func (e *expectation) finishRow(left int) []share {
-	const block = 1024 // responsibilities that are allocated at once
-	e.density += normalise(e.terms, e.cutoff)
-	if cap(e.memory) < len(e.components) {
-		e.memory = make([]share, 0, max(len(e.buffer), min(block, left*len(e.components))))
+// measure computes what the terms of some pairs of a part depend on.
+func (e *expectation) measure(part int, pairs dense.Pairs) dense.Measured {
+	rows := e.rows.Slice(part*partRows, partRows)
+	out := dense.Measured{Pairs: pairs, NumRows: rows.Len(), Squares: e.distances.SquaresOfPairs(rows, pairs), Offsets: make([]float32, len(pairs.Rows))}
+	if own := e.listOwnRows(part); own != nil {
+		leaveOutOfPairs(own, out)
 	}
-	widths := len(e.precisions)
-	for at, c := range e.components {
-		s := share{of: int32(c), square: float32(e.squares[at])}
-		for w, mass := range e.terms[at*widths : (at+1)*widths] {
-			s.mass, s.pull = s.mass+mass, s.pull+float64(mass*e.precisions[w])
-			e.sums.mass[w] += mass
-			e.sums.squares[w] += float64(mass * e.squares[at])
-		}
-		if s.mass > 0 {
-			e.memory = append(e.memory, s)
+	if e.table != nil {
+		for _, codes := range e.values.codes {
+			e.table.AddToPairs(out.Offsets, pairs, codes[part*partRows:])
 		}
 	}
-	shares := e.memory
-	e.memory = e.memory[len(e.memory):]
-	return shares
+	return out
+}
+
+// findLikeliest returns the component with the largest responsibility for each row.
+func (m *Mixture) findLikeliest() []int {
+	of, largest := make([]int, m.rows), make([]float32, m.rows)
+	for part, shares := range m.shares {
+		for c := range m.Weights {
+			for at, to := shares.Range(c); at < to; at++ {
+				if i := part*partRows + int(shares.Rows[at]); shares.Masses[at] > largest[i] {
+					of[i], largest[i] = c, shares.Masses[at]
+				}
+			}
+		}
+	}
+	return of
+}
+
+// assignShares returns the responsibilities under which row i belongs to component of[i] of k.
+func assignShares(of []int, k int) (parts []dense.Shares) {
+	for part := range slices.Chunk(of, partRows) {
+		sets := make([]uint64, (len(part)+dense.BlockRows-1)/dense.BlockRows*k)
+		for i, c := range part {
+			sets[i/dense.BlockRows*k+c] |= 1 << (i % dense.BlockRows)
+		}
+		ones := slices.Repeat([]float32{1}, len(part))
+		parts = append(parts, dense.Shares{Pairs: dense.NewPairs(sets, k), Masses: ones, Pulls: ones})
+	}
+	return parts
+}
+
+// sum adds in float64, in the same order on every architecture.
+func sum[T float32 | float64](v []T) (total float64) {
+	for _, x := range v {
+		total += float64(x)
+	}
+	return total
 }

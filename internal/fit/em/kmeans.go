@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 
 	"gonum.org/v1/gonum/floats"
@@ -12,17 +13,20 @@ import (
 // KMeans assigns each row to the nearest of k centres: k-means after the seeding of Arthur and Vassilvitskii (2007).
 // The result has no parameters yet: call [Mixture.Improved].
 func KMeans(rows []float64, dim, k int, diagonal bool, stream *rng.Stream) *Mixture {
-	n := len(rows) / dim
+	n, single := len(rows)/dim, dense.NewRows(rows, dim)
 	centres := append([]float64{}, rows[stream.IntN(n)*dim:][:dim]...)
-	nearest, minDistance := make([]int, n), make([]float64, n)
-	for i := range minDistance {
-		minDistance[i] = math.Inf(1)
+	nearest, minDistance := make([]int, n), slices.Repeat([]float64{math.Inf(1)}, n)
+	if k == 1 {
+		return assigned(nearest, dim, k, diagonal, Normal())
 	}
+	squares, identity := make([]float32, n*k), slices.Repeat([]float64{1}, dim)
 	look := func(from int) { // at the centres from one on
+		some := slices.Collect(slices.Chunk(centres[from*dim:], dim))
+		dense.NewMahalanobis(make([]float64, dim), some, func(int) []float64 { return identity }).SquaresOfRows(squares, single)
 		for i := range n {
-			for c := from; c < len(centres)/dim; c++ {
-				if d := squared(rows[i*dim:(i+1)*dim], centres[c*dim:(c+1)*dim]); d < minDistance[i] {
-					nearest[i], minDistance[i] = c, d
+			for c, square := range squares[i*len(some):][:len(some)] {
+				if float64(square) < minDistance[i] {
+					nearest[i], minDistance[i] = from+c, float64(square)
 				}
 			}
 		}
@@ -76,18 +80,5 @@ func ByNorm(rows []float64, dim, k int) *Mixture {
 
 // assigned returns a mixture of k components without parameters, in which row i belongs to component of[i].
 func assigned(of []int, dim, k int, diagonal bool, tails Tails) *Mixture {
-	m := &Mixture{Dim: dim, Diagonal: diagonal, Weights: make([]float64, k), Tails: tails, shares: make([][]share, len(of))}
-	all := make([]share, len(of))
-	for i, c := range of {
-		all[i] = share{of: int32(c), mass: 1, pull: 1}
-		m.shares[i] = all[i : i+1]
-	}
-	return m
-}
-
-func squared(a, b []float64) (sum float64) {
-	for i, v := range a {
-		sum += float64((v - b[i]) * (v - b[i]))
-	}
-	return sum
+	return &Mixture{Dim: dim, Diagonal: diagonal, Weights: make([]float64, k), Tails: tails, rows: len(of), shares: assignShares(of, k)}
 }

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 
@@ -19,8 +20,7 @@ const maxSplitRows = 400
 // Call [Mixture.Improved] on the result.
 func (m *Mixture) Split(rows []float64, k int, o Options, stream *rng.Stream) *Mixture {
 	dim, members := m.Dim, make([][]int, len(m.Weights))
-	for i, shares := range m.shares {
-		c := slices.MaxFunc(shares, func(a, b share) int { return cmp.Compare(a.mass, b.mass) }).of
+	for i, c := range m.findLikeliest() {
 		members[c] = append(members[c], i)
 	}
 	if m.Discrete != nil {
@@ -54,36 +54,39 @@ func (m *Mixture) Split(rows []float64, k int, o Options, stream *rng.Stream) *M
 		}
 	}
 	slices.SortStableFunc(splits, func(a, b split) int { return cmp.Compare(b.gain, a.gain) })
-	out := &Mixture{Dim: dim, Diagonal: m.Diagonal, Products: m.Products, Tails: m.Tails, Weights: slices.Clone(m.Weights), Means: slices.Clone(m.Means), Factors: slices.Clone(m.Factors), inverse: slices.Clone(m.inverse)}
+	out := &Mixture{Dim: dim, Diagonal: m.Diagonal, Device: m.Device, Tails: m.Tails, Weights: slices.Clone(m.Weights), Means: slices.Clone(m.Means), Factors: slices.Clone(m.Factors), inverse: slices.Clone(m.inverse)}
 	for _, s := range splits[:max(0, min(len(splits), k-len(m.Weights)))] {
 		c, h := s.of, s.into
 		out.Weights, out.Means = append(out.Weights, m.Weights[c]*h.Weights[1]), append(out.Means, h.Means[1])
 		out.Factors, out.inverse = append(out.Factors, h.Factors[1]), append(out.inverse, h.inverse[1])
 		out.Weights[c], out.Means[c], out.Factors[c], out.inverse[c] = m.Weights[c]*h.Weights[0], h.Means[0], h.Factors[0], h.inverse[0]
 	}
-	out.setScales()
-	out.expectAll(rows, nil, o.Sparse)
+	out.expectAll(dense.NewRows(rows, dim), nil, o.Sparse)
 	return out
 }
 
 // splitTail gives the farthest members of component c a component of their own if they lie together, and returns the two with their gain
-// in nats; else nil. A heavy tail may have absorbed a rare mode, of which the sample of [Mixture.halves] has too few rows. Only fits with
-// Products try it, since the others must keep their results.
+// in nats; else nil. A heavy tail may have absorbed a rare mode, of which the sample of [Mixture.halves] has too few rows.
 func (m *Mixture) splitTail(rows []float64, members []int, c int, o Options) (*Mixture, float64) {
 	const (
 		deviations = 5   // of χ², beyond which a row is far
 		minShared  = 0.5 // of the squared distances of far rows that their mean explains; about 0 in a true tail
 	)
-	if !m.Products {
+	if !o.SplitTails {
 		return nil, 0
 	}
 	dim := m.Dim
-	var own, squares, far []float64
-	apart := make([]float64, dim)
-	for _, i := range members {
-		own = append(own, rows[i*dim:][:dim]...)
-		squares = append(squares, m.square(c, rows[i*dim:][:dim], apart, math.Inf(1)))
+	own, distances := rng.Rows(rows, dim, members), m.prepareDistances(m.Means[c:][:1], m.inverse[c:][:1])
+	measure := func(rows []float64) (squares []float64) {
+		single := make([]float32, len(rows)/dim)
+		distances.Squares(single, rows)
+		for _, square := range single {
+			squares = append(squares, float64(square))
+		}
+		return squares
 	}
+	var far []float64
+	squares := measure(own)
 	usual := stats.Median(squares)
 	limit := usual * (1 + float64(deviations*math.Sqrt(2/float64(dim))))
 	centre := make([]float64, dim)
@@ -95,7 +98,7 @@ func (m *Mixture) splitTail(rows []float64, members []int, c int, o Options) (*M
 	}
 	n := float64(len(far))
 	floats.Scale(1/n, centre)
-	if n < max(2, o.Fewest) || m.square(c, centre, apart, math.Inf(1)) < minShared*floats.Sum(far)/n {
+	if n < max(2, o.Fewest) || measure(centre)[0] < minShared*floats.Sum(far)/n {
 		return nil, 0
 	}
 	o.Iterations = 3
@@ -124,7 +127,8 @@ func assignSides(values []float64, threshold float64) []int {
 // starts from three cuts: across the widest direction, across the column that is most clearly bimodal, and across a random column.
 func (m *Mixture) halves(rows []float64, o Options, stream *rng.Stream) (best *Mixture, gain float64) {
 	dim, n := m.Dim, len(rows)/m.Dim
-	one := m.assignRows(make([]int, n), 1).Improved(rows, Options{Shrink: o.Shrink, Iterations: 3})
+	single := dense.NewRows(rows, dim)
+	one := m.assignRows(make([]int, n), 1).improve(single, Options{Shrink: o.Shrink, Iterations: 3})
 	column := func(j int) []float64 {
 		out := make([]float64, n)
 		for i := range out {
@@ -140,7 +144,7 @@ func (m *Mixture) halves(rows []float64, o Options, stream *rng.Stream) (best *M
 	}
 	for _, along := range [][]float64{widest(rows, one.Means[0], stream), column(bimodal), column(stream.IntN(dim))} {
 		at, _ := bestCut(along, minRows)
-		two := m.assignRows(assignSides(along, at), 2).Improved(rows, o)
+		two := m.assignRows(assignSides(along, at), 2).improve(single, o)
 		if len(two.Weights) == 2 && (best == nil || two.Likelihood > best.Likelihood) {
 			best, gain = two, two.Likelihood-one.Likelihood
 		}
@@ -150,9 +154,7 @@ func (m *Mixture) halves(rows []float64, o Options, stream *rng.Stream) (best *M
 
 // assignRows returns a mixture with the settings of m and k components without parameters, in which row i belongs to component of[i].
 func (m *Mixture) assignRows(of []int, k int) *Mixture {
-	out := assigned(of, m.Dim, k, m.Diagonal, m.Tails)
-	out.Products = m.Products
-	return out
+	return assigned(of, m.Dim, k, m.Diagonal, m.Tails)
 }
 
 // widest returns the coordinate of each row along their first principal axis, by power iteration.
@@ -174,7 +176,8 @@ func widest(rows, mean []float64, stream *rng.Stream) []float64 {
 // bestCut returns the threshold between two groups of at least minRows numbers that explains most of their variance, and this share (Otsu
 // 1979).
 func bestCut(v []float64, minRows int) (at, explained float64) {
-	sorted, n := slices.Sorted(slices.Values(v)), len(v)
+	sorted, n := slices.Clone(v), len(v)
+	stats.SortFloats(sorted)
 	mean, variance, below := floats.Sum(sorted)/float64(n), 1e-300, 0.0
 	for _, x := range sorted {
 		variance += float64((x - mean) * (x - mean))

@@ -4,6 +4,8 @@ import (
 	"math"
 
 	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 )
 
 // Tails has the widths that every component has, relative to its own, and their shares: a scale mixture of at most maxWidths terms.
@@ -17,16 +19,16 @@ func Normal() Tails { return beginnings[0] }
 // Heavy returns tails with which a fit is robust: a row far from its component moves it little.
 func Heavy() Tails { return beginnings[2] }
 
-// logs returns the logarithm of each term's share, divided by its volume.
-func (t Tails) logs(dim int) (out [maxWidths]float64) {
-	for w, s := range t.Widths {
-		out[w] = math.Log(t.Shares[w]) - float64(float64(dim)*math.Log(s))
-	}
-	return out
-}
-
 // moments has what a maximisation of tails needs: for each width its mass of rows, and their sum of squared distances.
 type moments struct{ mass, squares [maxWidths]float64 }
+
+// add adds the [dense.Weighed.WidthSums] of some rows.
+func (of *moments) add(sums [][2]float64) {
+	for w, own := range sums {
+		of.mass[w] += own[0]
+		of.squares[w] += own[1]
+	}
+}
 
 // maximised returns the tails with the largest likelihood. prior counts like one additional row, so that no width disappears.
 func (of moments) maximised(prior Tails, dim int) Tails {
@@ -53,55 +55,45 @@ const worthIt = 0.005
 // narrowestTail prevents extremely narrow peaks when rows repeat.
 const narrowestTail = 0.5
 
-// Distances describes held-out rows by the components that are nearest to them, Each for every row.
+// Distances describes held-out rows by the components that are near them.
 type Distances struct {
-	Dim, Each int
-	Squares   []float64 // [n·Each], squared Mahalanobis distances
-	Scales    []float64 // [n·Each], log density at the component's mean, including its weight; −Inf pads a row with fewer components
+	dim   int
+	parts []measuredPart
 }
 
-// Distances measures rows [n·Dim] by the given number of components: for each row those that contribute most to its density.
-func (m *Mixture) Distances(rows []float64, each int) Distances {
-	dim, k := m.Dim, len(m.Weights)
-	d := Distances{Dim: dim, Each: each}
-	logs, apart := m.Tails.logs(dim), make([]float64, dim)
-	squares, best, order := make([]float64, k), make([]float64, k), make([]int, k)
-	buffer := make([]float64, k)
-	known := m.squaresByProducts(rows)
-	for r := range len(rows) / dim {
-		row, scales := rows[r*dim:][:dim], m.scalesAt(r, buffer)
-		for c := range k {
-			if known != nil {
-				squares[c] = float64(known[r*k+c])
-			} else {
-				squares[c] = m.square(c, row, apart, math.Inf(1))
-			}
-			best[c], order[c] = math.Inf(-1), c
-			for w, s := range m.Tails.Widths {
-				best[c] = max(best[c], scales[c]+logs[w]-squares[c]/(2*s*s))
-			}
-		}
-		for i := range each {
-			if i >= k {
-				d.Squares, d.Scales = append(d.Squares, 0), append(d.Scales, math.Inf(-1))
-				continue
-			}
-			for j := i + 1; each < k && j < k; j++ { // selection of the best ones
-				if best[order[j]] > best[order[i]] {
-					order[i], order[j] = order[j], order[i]
-				}
-			}
-			d.Squares, d.Scales = append(d.Squares, squares[order[i]]), append(d.Scales, scales[order[i]])
-		}
+type measuredPart struct {
+	dense.Measured
+	terms     *dense.Terms
+	couplings []float64 // see [Mixture.logCouplings]
+}
+
+// Distances measures rows [n·Dim] by the components of a Gaussian mixture. If it has heavy tails, which reach at least as far as any that are
+// fitted later, it leaves out those that add next to nothing to the density of a row.
+func (m *Mixture) Distances(rows []float64) Distances {
+	cutoff := float64(heldCutoff)
+	if len(m.Tails.Widths) == 1 {
+		cutoff = math.Inf(1)
 	}
+	e, couplings := m.newExpectation(dense.NewRows(rows, m.Dim), nil), m.logCouplings()
+	d := Distances{m.Dim, make([]measuredPart, countParts(e.rows.Len()))}
+	sideBySide(len(d.parts), e.rows.Len()*len(m.Weights)*m.triangle(), func(part int) {
+		own := measuredPart{Measured: e.measure(part, e.screen(part, cutoff)), terms: e.terms}
+		if couplings != nil {
+			own.couplings = couplings[part*partRows:][:own.NumRows]
+		}
+		d.parts[part] = own
+	})
 	return d
 }
 
-// Join returns the distances of all rows of several parts, which have the same Dim and Each.
-func Join(parts []Distances) Distances {
-	d := Distances{Dim: parts[0].Dim, Each: parts[0].Each}
-	for _, part := range parts {
-		d.Squares, d.Scales = append(d.Squares, part.Squares...), append(d.Scales, part.Scales...)
+// heldCutoff is the [sparseCutoff] of held-out rows.
+const heldCutoff = 9
+
+// Join returns the distances of all rows of several sets, which have the same dimension.
+func Join(sets []Distances) Distances {
+	d := Distances{dim: sets[0].dim}
+	for _, set := range sets {
+		d.parts = append(d.parts, set.parts...)
 	}
 	return d
 }
@@ -132,30 +124,22 @@ func (d Distances) Fit(from Tails, tolerance float64) (t Tails, each []float64) 
 }
 
 func (d Distances) fit(from Tails, tolerance float64, maxIterations int) (t Tails, each []float64) {
-	k, j := d.Each, len(from.Widths)
-	terms, before := make([]float64, k*j), math.Inf(-1)
-	t, each = from, make([]float64, len(d.Squares)/k)
+	t, before := from, math.Inf(-1)
 	for round := 0; ; round++ {
 		var sums moments
-		logs, density := t.logs(d.Dim), 0.0
-		for i := range each {
-			for c := range k {
-				for w, s := range t.Widths {
-					terms[c*j+w] = d.Scales[i*k+c] + logs[w] - d.Squares[i*k+c]/(2*s*s)
-				}
+		each = each[:0]
+		for _, part := range d.parts {
+			weighed := part.terms.WithWidths(t.Shares, t.Widths, d.dim).Weigh(part.Measured, exactCutoff)
+			if part.couplings != nil {
+				floats.Add(weighed.LogDensities, part.couplings)
 			}
-			each[i] = normalise(terms, exactCutoff)
-			density += each[i] / float64(len(each))
-			for c := range k {
-				for w := range j {
-					sums.mass[w] += terms[c*j+w]
-					sums.squares[w] += float64(terms[c*j+w] * d.Squares[i*k+c])
-				}
-			}
+			each = append(each, weighed.LogDensities...)
+			sums.add(weighed.WidthSums)
 		}
+		density := sum(each) / float64(len(each))
 		if round == maxIterations || !(density-before >= tolerance) {
 			return t, each
 		}
-		t, before = sums.maximised(from, d.Dim), density
+		t, before = sums.maximised(from, d.dim), density
 	}
 }

@@ -24,8 +24,7 @@ import (
 //	fmt.Println(about) // 4 components, −2.31 nats per held-out row
 //
 // Cross-validation chooses the number of components, how much their covariances are shrunk towards a common one, and how heavy the tails
-// are. The result depends only on the rows and the seed, and must stay the same in every version: replicas of a stored experiment fit its
-// base again.
+// are. The result depends only on the rows and the seed. It is the search of model.components: 0, which stored experiments have.
 
 // EarlierOptions are the settings of [FitEarlier]. The zero value has the defaults.
 type EarlierOptions struct {
@@ -273,7 +272,7 @@ func (s *search) try(k, shrink int) choice {
 			}
 			m = m.Improved(f.rest, s.options(shrink))
 			f.fits[k] = m
-			held[i] = m.Distances(f.held, k)
+			held[i] = m.Distances(f.held)
 		})
 	}
 	group.Wait()

@@ -30,6 +30,7 @@ type Options struct {
 	Plain      bool               // selects the fit for a plain energy, see plain.go
 	Noise      float64            // the standard deviation of normal noise that a Plain fit adds to the rows
 	Quiet      bool               // hides the progress of a slow fit
+	Device     em.Device          // speeds up [FitStudents], and changes no bit; nil for none
 }
 
 type result struct {

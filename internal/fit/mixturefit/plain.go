@@ -4,11 +4,11 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
-// This file adapts the search to the rows of a plain energy, which may be wide and have no transform. Tables keep their arithmetic, since the
-// replicas of a stored job may have to repeat its fit.
+// This file adapts the search to the rows of a plain energy, which may be wide and have no transform.
 
 const (
 	widestFull = 256 // columns; with more, covariances are diagonal
@@ -51,7 +51,7 @@ func (t *Rows) addNoise() {
 
 // smallestStep sorts values, and returns the smallest distance between two that differ; 0 if all are equal.
 func smallestStep(values []float64) float64 {
-	slices.Sort(values)
+	stats.SortFloats(values)
 	values = slices.Compact(values)
 	if len(values) < 2 {
 		return 0

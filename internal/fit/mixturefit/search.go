@@ -65,14 +65,11 @@ func (s *Search) Options(shrink int) em.Options {
 	rows := float64(len(s.Folds[0].Rest) / s.Dim)
 	o := em.Options{Shrink: shrinkages[shrink] * float64(s.Dim), Tolerance: 1e-3, Sparse: true, FitTails: true, Fewest: min(MinRows, rows/8), DiscretePrior: cmp.Or(s.prior, usualPrior)}
 	if s.plain {
-		o.KeepSizes = true
+		o.KeepSizes, o.SplitTails = true, true
 		o.Tolerance = max(o.Tolerance, tolerancePerDim*float64(s.Dim))
 	}
 	return o
 }
-
-// nearest is the number of components that count for the density of a held-out row, at most.
-const nearest = 12
 
 // try calls fit for every fold, and evaluates the results.
 func (s *Search) try(shrink int, fit func(i int, rest []float64, o em.Options) *em.Mixture) Trial {
@@ -83,7 +80,7 @@ func (s *Search) try(shrink int, fit func(i int, rest []float64, o em.Options) *
 	}
 	group.Wait()
 	for i, f := range s.Folds {
-		group.Go(func() { held[i] = t.Fits[i].WithValues(f.HeldValues).Distances(f.Held, min(nearest, t.Components())) })
+		group.Go(func() { held[i] = t.Fits[i].WithValues(f.HeldValues).Distances(f.Held) })
 	}
 	group.Wait()
 	t.Tails, t.Each = em.Join(held).Fit(t.Fits[0].Tails, 1e-3)
@@ -123,7 +120,6 @@ func (s *Search) First() Trial {
 	return s.shrunk(s.try(usualShrinkage, func(i int, rest []float64, o em.Options) *em.Mixture {
 		m := em.KMeans(rest, s.Dim, 1, s.isDiagonal(), rng.New(s.Seed, rng.Split, 2, 0))
 		m.Tails, m.Discrete = em.Heavy(), s.Tree
-		m.Products = s.plain
 		return m.WithValues(s.Folds[i].RestValues).Improved(rest, o)
 	}))
 }
@@ -237,7 +233,7 @@ func (s *Search) Final(rows []float64, values []int, copies int, t Trial, partne
 			if s.plain { // Tails and covariances share their scale, so the held-out rows must measure a fit under the same tails.
 				m = m.For(s.Folds[i].Rest, t.Fits[0].Tails).Improved(s.Folds[i].Rest, o)
 			}
-			held[i] = m.WithValues(s.Folds[i].HeldValues).Distances(s.Folds[i].Held, min(nearest, t.Components()))
+			held[i] = m.WithValues(s.Folds[i].HeldValues).Distances(s.Folds[i].Held)
 		})
 	}
 	group.Wait()

@@ -39,7 +39,9 @@ func FitStudents(rows []float64, dim int, small *models.NormalMixture, o Options
 	if err := CheckRows(rows, dim); err != nil {
 		return nil, err
 	}
-	return recentStudents.Of(rows, fmt.Sprint(dim, o, small.Weights, small.Means), func() (*students.Mixture, error) {
+	settings := o
+	settings.Device = nil
+	return recentStudents.Of(rows, fmt.Sprint(dim, settings, small.Weights, small.Means), func() (*students.Mixture, error) {
 		s := newStudentSearch(rows, dim, small, o)
 		s.Say("Student tails, and an average of up to %d components", s.maxComponents)
 		return s.finish(s.addSingle(s.searchFits(small))), nil
@@ -158,7 +160,7 @@ func (s *studentSearch) tryClusters(k int, in view, shrink int) studentTrial {
 	return s.try(shrink, firstIterations, func(i int) *em.Mixture {
 		rows := rng.Rows(s.Values, s.Dim, s.parts[i].Rest)
 		in(rows)
-		return em.KMeans(rows, s.Dim, k, s.isDiagonal(), rng.New(s.options.Seed, rng.Split, firstStream+uint64(i), s.starts)).WithStudents(s.folds[i].Rest)
+		return em.KMeans(rows, s.Dim, k, s.isDiagonal(), rng.New(s.options.Seed, rng.Split, firstStream+uint64(i), s.starts)).WithStudents(s.folds[i].Rest, s.options.Device)
 	})
 }
 
@@ -173,7 +175,7 @@ func (s *studentSearch) chooseShrinkage(t studentTrial) studentTrial {
 func (s *studentSearch) searchFits(small *models.NormalMixture) []studentTrial {
 	weights, means, factors := s.whitenMixture(small)
 	trials := []studentTrial{s.chooseShrinkage(s.try(usualShrinkage, firstIterations, func(i int) *em.Mixture {
-		return em.NewStudents(s.folds[i].Rest, weights, means, factors)
+		return em.NewStudents(s.folds[i].Rest, weights, means, factors, s.options.Device)
 	}))}
 
 	// The best start of k-means is then repeated, since an average removes much of the variance of its local maxima.
@@ -322,17 +324,23 @@ func (w widening) apply(p students.Parameters) students.Parameters {
 func (s *studentSearch) chooseWidening(trials []studentTrial, weights []float64) widening {
 	const degreesStep, widthStep, maxSteps = 0.5, 1.04, 12
 	var averages []students.Parameters
-	for i := range s.folds {
+	var squares [][]float32 // of the held-out rows of each fold
+	for i, f := range s.folds {
 		var fits []*em.Mixture
 		for _, t := range trials {
 			fits = append(fits, t.fits[i])
 		}
-		averages = append(averages, toStudents(fits, weights).Parameters)
+		average := toStudents(fits, weights)
+		averages, squares = append(averages, average.Parameters), append(squares, average.Squares(f.Held))
 	}
 	measure := func(w widening) float64 {
 		var each []float64
-		for i, f := range s.folds {
-			each = append(each, students.New(w.apply(averages[i])).LogDensities(f.Held)...)
+		for i, average := range averages {
+			narrowed := make([]float32, len(squares[i]))
+			for at, square := range squares[i] {
+				narrowed[at] = square / float32(w.width*w.width)
+			}
+			each = append(each, students.New(w.apply(average)).LogDensitiesAt(narrowed)...)
 		}
 		return stat.Mean(each, nil)
 	}

@@ -87,9 +87,27 @@ func (q *Mixture) LogDensities(states []float64) []float64 {
 	return out
 }
 
+// Squares returns the squared distances of states [n·Dim] from the components, [n·K].
+func (q *Mixture) Squares(states []float64) []float32 {
+	out := make([]float32, len(states)/q.Dim*q.Components())
+	q.measure(states, func(i int, _ float64, squares []float32) { copy(out[i*len(squares):], squares) })
+	return out
+}
+
+// LogDensitiesAt returns log q at the states that have some [Mixture.Squares], [n].
+func (q *Mixture) LogDensitiesAt(squares []float32) []float64 {
+	out := make([]float64, len(squares)/q.Components())
+	q.prepareTerms().LogDensities(out, squares)
+	return out
+}
+
+func (q *Mixture) prepareTerms() *dense.Terms {
+	return dense.NewStudentTerms(q.peaks, q.Degrees, nil, len(q.Columns))
+}
+
 // measure calls found for each of the states [n·Dim], side by side, with log q and the squared distances from the components, [K].
 func (q *Mixture) measure(states []float64, found func(i int, logDensity float64, squares []float32)) {
-	rank, components, n := len(q.Columns), q.Components(), len(states)/q.Dim
+	rank, components, n, terms := len(q.Columns), q.Components(), len(states)/q.Dim, q.prepareTerms()
 	compute.Parallel((n+blockRows-1)/blockRows, func(block int) {
 		first := block * blockRows
 		count := min(blockRows, n-first)
@@ -99,11 +117,11 @@ func (q *Mixture) measure(states []float64, found func(i int, logDensity float64
 				rows = append(rows, state[column])
 			}
 		}
-		squares, bounds := make([]float32, count*components), make([]float64, components)
+		squares, logs := make([]float32, count*components), make([]float64, count)
 		q.distances().Squares(squares, rows)
-		for i := range count {
-			own := squares[i*components:][:components]
-			found(first+i, q.sumTerms(own, bounds), own)
+		terms.LogDensities(logs, squares)
+		for i, logDensity := range logs {
+			found(first+i, logDensity, squares[i*components:][:components])
 		}
 	})
 }
@@ -111,26 +129,6 @@ func (q *Mixture) measure(states []float64, found func(i int, logDensity float64
 // logTerm returns the logarithm of the term of component k at a squared distance from it.
 func (q *Mixture) logTerm(k int, square float32) float64 {
 	return q.peaks[k] - em.StudentLogDecay(float64(square), q.Degrees[k], len(q.Columns))
-}
-
-// sumTerms returns log q of a state with the squared distances [K]. bounds is memory for K numbers, with which it skips most logarithms.
-func (q *Mixture) sumTerms(squares []float32, bounds []float64) float64 {
-	for k, square := range squares {
-		bounds[k] = q.peaks[k] - q.bounds[k].At(square)
-	}
-	term := func(k int) float64 { return q.logTerm(k, squares[k]) }
-	top, sum := term(floats.MaxIdx(bounds)), 0.0
-	for k, bound := range bounds {
-		if bound < top-negligibleNats {
-			continue
-		}
-		if above := term(k) - top; above > 0 {
-			top, sum = top+above, float64(sum*math.Exp(-above))+1
-		} else {
-			sum += math.Exp(above)
-		}
-	}
-	return top + math.Log(sum)
 }
 
 // Draw returns the coordinates of n independent draws, [n·rank], in the order of their components. logOwn has the term of each draw's own
