@@ -86,7 +86,8 @@ class Case:
         figures |= {"doubt": found.get("nll_doubt")} if is_withheld else {"own_nll": found["nll"], "own_log_z": found["log_z"]}
         net, blend, large = self.network(), found.get("blend") or {}, None
         if self.task:
-            self.mixture, large = read_mixture(run), read_large_mixture(run)
+            if not isinstance(self.task, molecules.Molecule):  # Its mixture describes other coordinates than the rows have.
+                self.mixture, large = read_mixture(run), read_large_mixture(run)
             whole, columns = kelvin_model.energy(net, str(run)), read_spanning_columns(run)
             if isinstance(self.task, shapes.RealRows) and 0 < len(columns) < self.rows.shape[1]:
                 self.task = shapes.Spanned(self.task, columns)

@@ -521,6 +521,8 @@ def energy_constants(run: str) -> dict[str, Any]:
         out.update(ellipsoid=saved["kelvin.base.ellipsoid"])
     if "kelvin.domain" in saved:
         out.update(_domain_constants(saved["kelvin.domain"], len(shift), int(saved.get("kelvin.symmetries", [0])[0])))
+    if "kelvin.molecule" in saved:
+        out.update(_molecule_constants(saved["kelvin.molecule"], len(shift) // 3))
     if "kelvin.context.scale" in saved:
         shift = saved["kelvin.context.shift"]
         rounded = shift.astype("float32").astype("float64")
@@ -595,6 +597,16 @@ def _domain_constants(numbers: Any, dim: int, ignored: int) -> dict[str, Any]:
         if ignored:
             out.update(ignored_normals=vectors[1 : 1 + ignored])
     return out
+
+
+def _molecule_constants(numbers: Any, count: int) -> dict[str, Any]:
+    """The pairs of atoms as differences [pairs, count], and the wall of their distances. Kelvin's internal/energy/molecule has the layout."""
+    import numpy as np
+
+    atoms, parents = numbers[: 2 * count].astype(int).reshape(2, count)
+    ends = np.eye(count)[atoms]
+    pairs = np.concatenate([(ends - ends[parents])[1:], (ends - ends[parents[parents]])[2:]])
+    return {"molecule_pairs": pairs, "molecule_wall": numbers[-2 * len(pairs) - 1 :]}
 
 
 def _map_constants(transform: bytes) -> dict[str, Any]:
@@ -1105,6 +1117,8 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
         seen = _project_states(xp, c, c["outer_ellipsoid"], z)
     if "student_degrees" in c:
         log_q = log_q + _log_students(xp, _select_prefixed(c, "student_"), seen)
+    if "molecule_wall" in c:
+        log_q = log_q - _measure_wall_of_molecule(xp, c, seen)
     if "site_logs" in c:
         log_q = (z * c["site_logs"]).sum(1) - c["site_normaliser"]
     if "mdn_slope" in c:
@@ -1130,6 +1144,13 @@ def _measure_wall(xp: Any, c: dict[str, Any], z: Any) -> Any:
         return wall
     inner = xp.minimum(wall, c["outer_nats"])
     return inner + power * xp.log1p((wall - inner) / power)
+
+
+def _measure_wall_of_molecule(xp: Any, c: dict[str, Any], z: Any) -> Any:
+    """The energy [n] of the wall on the distances within frames z [n, dim]. Kelvin's internal/energy/molecule has the formula."""
+    stiffness = 2
+    between = (z.reshape(len(z), 1, -1, 3) * c["molecule_pairs"][:, :, None]).sum(2)
+    return stiffness * _measure_excess(xp, c["molecule_wall"], xp.sqrt((between**2).sum(2))) ** 2
 
 
 def _project_states(xp: Any, c: dict[str, Any], ellipsoid: Any, z: Any) -> Any:

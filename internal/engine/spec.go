@@ -20,6 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine/explore"
 	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -45,7 +46,7 @@ type Spec struct {
 	Mixture *models.NormalMixture
 	// Restricted is that reference within the Domain or the sampler's box, where Mixture describes its coordinates; else nil. Its type is
 	// not part of the API.
-	Restricted *domain.Mixture
+	Restricted Restricted
 
 	// Context is the number of values in the context of a ladder if Network is a [models.Contextual] one; else 0. ContextBase and
 	// ContextReference, mixtures that depend on the context, then replace Base and Reference where both are set.
@@ -99,6 +100,14 @@ type Spec struct {
 
 	Seed  uint64
 	Shard uint32 // number of the shard in the experiment: part of every device key
+}
+
+// Restricted is a normalised distribution of the states that is made from a mixture of their coordinates: a *domain.Mixture or a
+// *molecule.Reference.
+type Restricted interface {
+	models.Packed
+	Draw(stream *rng.Stream) []float64       // a state [dim], which may lie beyond a bound
+	LogDensities(states []float32) []float64 // [n·dim] → [n]
 }
 
 // Exchanges lists the values of Spec.Exchange. With "state" a row of the device belongs to a rung, and a swap moves the states of two rows.

@@ -137,6 +137,10 @@ func (e Evaluator) baselineRows(d *datasets.Dataset, steps int) (train []float64
 // one of the default model of tables, and is only fitted with search. On a domain all but the large one are fitted in a [domain.Chart], so
 // that they lose no mass beyond it.
 func (e Evaluator) standardBaselines(ctx context.Context, train, test []float64, o baseline.Options, search bool) ([]baseline.Estimate, error) {
+	if model.IsMolecule(e.Model) { // No baseline of Cartesian frames comes near the mixture of its internal coordinates.
+		logDensities, components := model.ScoreByMixtureOfMolecule(e.Model, test)
+		return []baseline.Estimate{{Name: baseline.MixtureName, Setting: baseline.Components(components) + " in internal coordinates", LogDensity: logDensities}}, nil
+	}
 	large, err := model.FitBaseline(e.Model)
 	if err != nil {
 		return nil, err

@@ -38,7 +38,7 @@ const (
 func (e Evaluator) findsFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, s *model.Samples) bool {
 	spec := e.Spec()
 	isSearched := spec.Restricted != nil || e.Config.Model.Blend || (spec.Flat != nil || spec.Mixture != nil) && model.BoundsOf(e.Model) == nil
-	if e.Kind() != model.Plain || !isSearched || e.Data.N() < 2 {
+	if e.Kind() != model.Plain || model.IsMolecule(e.Model) || !isSearched || e.Data.N() < 2 {
 		return false
 	}
 	var logZ float64

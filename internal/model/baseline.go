@@ -72,7 +72,7 @@ func (st studentMixtures) largeMixture() *students.Mixture {
 // their own, and toy distributions their true density.
 func (st studentMixtures) hasLargeBaseline() bool {
 	m := st.model
-	if m.Kind() != Plain {
+	if m.Kind() != Plain || m.molecule != nil {
 		return false
 	}
 	_, _, _, isImage := m.Data.Image()

@@ -46,6 +46,8 @@ func WhyNoBlend(m *Model) string {
 	switch status := trained.CheckRecipe(); {
 	case m.Kind() == Table || m.Kind() == Plain && m.Mixture != nil:
 		return "the network corrects a mixture already: " + leaveOut + ", or train it with model.base: flat"
+	case m.molecule != nil:
+		return "the energy is the potential of a molecule, whose forces a mixture of torsions would make jump: " + leaveOut
 	case m.Kind() != Plain:
 		return "the recipe is " + string(m.Kind()) + ", and only a plain energy of real numbers has a blend: " + leaveOut
 	case status.Level < experiment.RecipeWall && (m.reference == nil || trained == m.Config), withoutBlend(m.chains.Spec).Flat == nil:

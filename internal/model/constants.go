@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/energy/molecule"
 	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
 	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -48,6 +49,7 @@ type Constants struct {
 	// refit asks a build to fit flat, ellipsoid and domain to its own rows, see [BuildWarm].
 	refit      bool
 	domain     *domain.Domain        // of z; nil for all of space. Base ignores its closed intervals
+	molecule   *molecule.Molecule    // of z, whose wall is added to f; nil for most models
 	transform  *columns.Transform    // from the units of the data to z; nil for most models
 	covariance *spectral.Covariance  // of z under tempering.covariance; else nil
 	channels   *imagefit.ChannelMaps // from the scaled rows to z under tempering.transform; else nil
@@ -82,6 +84,7 @@ const (
 	channelsKey     = constantsPrefix + "channels"         // JSON, like the transform
 	domainKey       = constantsPrefix + "domain"           // see [domain.Domain.Numbers]
 	symmetriesKey   = constantsPrefix + "symmetries"       // see [domain.Domain.Symmetries]
+	moleculeKey     = constantsPrefix + "molecule"         // see [molecule.Molecule.Numbers]
 	fittedKey       = constantsPrefix + "fitted"
 	covarianceKey   = constantsPrefix + "covariance" // see [spectral.Covariance.Numbers]
 	dataShift       = constantsPrefix + "data.shift"
@@ -98,7 +101,7 @@ const listedFactors = 1 << 20
 // Constants returns the constants of the model.
 func (m *Model) Constants() Constants {
 	dim := m.Data.Dim
-	c := Constants{Base: m.Base, flat: m.data.Flat, ellipsoid: m.ellipsoid, student: m.students.base, domain: m.domain, Mixture: m.Mixture, transform: m.table.transform, covariance: m.Noise.Covariance(), channels: m.Noise.Channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
+	c := Constants{Base: m.Base, flat: m.data.Flat, ellipsoid: m.ellipsoid, student: m.students.base, domain: m.domain, molecule: m.molecule, Mixture: m.Mixture, transform: m.table.transform, covariance: m.Noise.Covariance(), channels: m.Noise.Channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
 	if q := m.chains.Spec.SiteBase; q != nil {
 		c.Sites = q.Logs
 	}
@@ -127,7 +130,7 @@ func (c Constants) tensors() []checkpoint.Tensor {
 	if c.channels != nil {
 		out = append(out, asJSON(channelsKey, c.channels))
 	}
-	out = slices.Concat(out, vector(baseFlat, c.flat), vector(baseEllipsoid, c.ellipsoid), vector(domainKey, c.domain.Numbers()), vector(symmetriesKey, c.domain.Symmetries()), vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()))
+	out = slices.Concat(out, vector(baseFlat, c.flat), vector(baseEllipsoid, c.ellipsoid), vector(domainKey, c.domain.Numbers()), vector(symmetriesKey, c.domain.Symmetries()), vector(moleculeKey, c.molecule.Numbers()), vector(baseLogs, c.Sites), vector(fittedKey, c.Fitted), vector(covarianceKey, c.covariance.Numbers()))
 	if c.student != nil {
 		out = append(out, vector(baseStudent, backend.To64(c.student.Numbers()))...)
 	}
@@ -193,6 +196,10 @@ const scalingFormula = " / temperature, z = (x - data.shift) * data.scale"
 const studentsFormula = " = [K, rank, columns, log weights, degrees of freedom, means, the lower triangles or the diagonals of W]: " +
 	"the sum over k of weight[k] det W[k] Student(W[k] (z[columns] - mean[k]); degrees[k])"
 
+// moleculeFormula defines the wall of a molecule.
+const moleculeFormula = "; f(z) is the network plus 2 max(0, |(d - mean) / std| - radius)^2, molecule = [atoms, parents, partners, cuts, centre, mean, std, radius], " +
+	"where d has the distances of atoms[i] from atoms[parents[i]] for i > 0, and then from atoms[parents[parents[i]]] for i > 1"
+
 // ellipsoidFormula defines the radius r of a state.
 const ellipsoidFormula = ", r = |A (z - mean)|, base.ellipsoid = [mean, A or the diagonal of its inverse, radius]"
 
@@ -201,6 +208,9 @@ func (c Constants) metadata() map[string]string {
 	base, energy := c.formula()
 	if c.domain != nil {
 		energy += ", with z in the domain = [lower bounds, upper bounds, periodic, origin, normals, tolerance], where the base ignores coordinates with two bounds"
+	}
+	if c.molecule != nil {
+		energy += moleculeFormula
 	}
 	out := map[string]string{baseKey: base, constantsPrefix + "energy": energy}
 	for _, t := range c.tensors() {
@@ -222,7 +232,7 @@ func (c Constants) metadata() map[string]string {
 // constants are nil if the file has none, like files of other programs and of the first versions of Kelvin.
 func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (rest []checkpoint.Tensor, c *Constants, err error) {
 	found := map[string][]float64{}
-	for _, name := range slices.Concat([]string{baseMean, baseStd, baseFlat, baseEllipsoid, baseStudent, domainKey, symmetriesKey, baseLogs, fittedKey, covarianceKey, scalesKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture, ofContext) {
+	for _, name := range slices.Concat([]string{baseMean, baseStd, baseFlat, baseEllipsoid, baseStudent, domainKey, symmetriesKey, moleculeKey, baseLogs, fittedKey, covarianceKey, scalesKey, dataShift, dataScale, temperatureKey, baseMeans, baseFactors}, ofMixture, ofContext) {
 		text, ok := metadata[name]
 		if !ok {
 			continue
@@ -287,6 +297,9 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 	if c.domain, err = c.domain.WithSymmetries(found[symmetriesKey]); err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", symmetriesKey, err)
 	}
+	if c.molecule, err = molecule.Parse(found[moleculeKey], len(c.Data.Scale)); err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", moleculeKey, err)
+	}
 	if numbers := found[covarianceKey]; numbers != nil {
 		if c.covariance, err = spectral.Parse(numbers, len(c.Data.Scale)); err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", covarianceKey, err)
@@ -318,7 +331,7 @@ func (c *Constants) validate() error {
 		errs = append(errs, fmt.Errorf("%s: %w", baseEllipsoid, err))
 	}
 	for _, t := range c.tensors() {
-		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != baseFlat && t.Name != baseEllipsoid && t.Name != baseStudent && t.Name != domainKey && t.Name != symmetriesKey && t.Name != fittedKey && t.Name != covarianceKey && t.Name != scalesKey && !slices.Contains(jsonKeys, t.Name) && t.Shape[0] != len(c.Data.Scale) {
+		if len(t.Shape) == 1 && !slices.Contains(ofMixture, t.Name) && !slices.Contains(ofContext, t.Name) && t.Name != baseFlat && t.Name != baseEllipsoid && t.Name != baseStudent && t.Name != domainKey && t.Name != symmetriesKey && t.Name != moleculeKey && t.Name != fittedKey && t.Name != covarianceKey && t.Name != scalesKey && !slices.Contains(jsonKeys, t.Name) && t.Shape[0] != len(c.Data.Scale) {
 			errs = append(errs, fmt.Errorf("%s: %d numbers, want %d as %s has", t.Name, t.Shape[0], len(c.Data.Scale), dataScale))
 		}
 	}

@@ -52,7 +52,7 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 	}
 	switch asked := m.model.Config.Model.Subspace; {
 	case stored != nil && !stored.refit:
-		m.model.domain = stored.domain
+		m.model.domain, m.model.molecule = stored.domain, stored.molecule
 		m.model.projectRows(stored.domain)
 	case asked != nil && *asked:
 		bounds := domain.New(given).Rescaled(datasets.Affine{}, m.model.Constants().Data)
@@ -62,9 +62,13 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 		}
 		m.model.projectRows(ofPotential)
 		m.model.domain, _ = domain.Intersect(bounds, ofPotential.AddConstraints(experiment.FindSubspace(m.model.Data).Subspace())) // [Model.Conditioning] warns of a subspace that is not used.
+		if err := m.model.moleculeFitter().findTree(ofPotential); err != nil {
+			return err
+		}
 	default:
 		m.model.domain = domain.New(given).Rescaled(datasets.Affine{}, m.model.Constants().Data)
 	}
+	m.model.moleculeFitter().turnRows()
 	q, err := m.model.gaussian(1)
 	m.model.coordinates = m.model.domain.Coordinates(q.Std)
 	return err

@@ -29,7 +29,7 @@ func (m *Model) wrapAngles() error {
 	if found.outside == 0 {
 		return nil
 	}
-	m.wrapRows(bounds)
+	m.transformRows(bounds.Wrap)
 	if j := found.column; float64(found.outside) > maxSilentShare*float64(found.angles) || found.periods > 1 {
 		m.Data.Notes = append(slices.Clip(m.Data.Notes), fmt.Sprintf("%d of %d periodic values were wrapped into their bounds, "+
 			"such as %s = %g of row %d into %g to %g: check that model.bounds are one period in the unit of the rows",
@@ -38,12 +38,12 @@ func (m *Model) wrapAngles() error {
 	return nil
 }
 
-// wrapRows applies [domain.Domain.Wrap] to the rows of all sets.
-func (m *Model) wrapRows(states *domain.Domain) {
-	m.Data = m.Data.Transformed(states.Wrap)
-	m.Test = m.Test.Transformed(states.Wrap)
+// transformRows changes the rows of all sets, see [datasets.Dataset.Transformed].
+func (m *Model) transformRows(transform func(row []float64)) {
+	m.Data = m.Data.Transformed(transform)
+	m.Test = m.Test.Transformed(transform)
 	if m.Data.Validation != nil {
-		m.Data.Validation = m.Data.Validation.Transformed(states.Wrap)
+		m.Data.Validation = m.Data.Validation.Transformed(transform)
 	}
 }
 
@@ -51,7 +51,7 @@ func (m *Model) wrapRows(states *domain.Domain) {
 func (m *Model) projectRows(states *domain.Domain) {
 	if states.Ignored() > 0 && m.Data.N() > 0 {
 		m.dropScaleNote() // The drift of the particles may have caused it.
-		m.wrapRows(states)
+		m.transformRows(states.Wrap)
 		m.fitted = nil // Its moments were those of the rows as they came.
 		for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
 			if d != nil { // So was its autocorrelation.

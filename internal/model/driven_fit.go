@@ -32,7 +32,7 @@ func (m *Model) FitOf(saved *Facts) (*Facts, error) {
 	fit.Gaussian, fit.Sites = saved.Gaussian, slices.Clone(saved.Sites)
 	fit.Constants.ellipsoid = c.ellipsoid
 	fit.Constants.Mixture, fit.Constants.student = c.Mixture, c.student
-	fit.reference = saved.reference
+	fit.reference, fit.Constants.molecule = saved.reference, c.molecule
 	fit.Constants.flat, fit.Constants.Sites = c.flat, c.Sites
 	if c.Base != nil && fit.Constants.Base != nil {
 		fit.Constants.Base = c.Base

@@ -159,7 +159,11 @@ func DecodeFacts(tensors []checkpoint.Tensor) (*Facts, error) {
 		return fail(err)
 	}
 	f.Gaussian = &q
-	if f.reference, err = decodeReference(rest, f.Data.Dim-constants.domain.Constraints()); err != nil {
+	rank := f.Data.Dim - constants.domain.Constraints()
+	if constants.molecule != nil {
+		rank = constants.molecule.CountCoordinates()
+	}
+	if f.reference, err = decodeReference(rest, rank); err != nil {
 		return fail(fmt.Errorf("reference: %w", err))
 	}
 	if slices.ContainsFunc(rest, func(t checkpoint.Tensor) bool { return t.Name == factsLarge }) {

@@ -6,6 +6,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
+	"github.com/kelvin-ebm/kelvin/internal/energy/molecule"
 	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
 	"github.com/kelvin-ebm/kelvin/internal/energy/terms"
 	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
@@ -95,6 +96,7 @@ type Model struct {
 
 	domain       *domain.Domain          // see [DomainOf]
 	coordinates  domain.Coordinates      // of its subspace, which the reference describes
+	molecule     *molecule.Molecule      // whose internal coordinates the reference describes instead; nil for most models
 	periodsNotes func() []advice.Finding // see [inspector.noteMissingPeriods], which it calls once; nil for other recipes than that of plain energies
 
 	fixed   terms.Fixed    // of the network before the recipe wraps it

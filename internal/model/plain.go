@@ -119,6 +119,7 @@ func (m plainRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 	if err := m.setStudentBase(&chains.Spec, stored); err != nil {
 		return err
 	}
+	m.model.moleculeFitter().addWall(&chains.Spec)
 	if m.model.Data.ScaleNote() != "" && m.model.whitener().denseLayers() != nil && len(m.model.Config.Loss.Terms) == 0 {
 		m.model.dropScaleNote()
 	}
@@ -157,6 +158,8 @@ func (m plainRecipe) setFlatBase(spec *engine.Spec, stored *Constants) error {
 	case stored != nil && !stored.refit:
 		spec.Flat = stored.flat
 		m.model.ellipsoid = stored.ellipsoid
+	case m.model.molecule != nil:
+		spec.Flat = m.model.molecule.Wall().Sphere()
 	case (base == flatBase || base == studentBase) && !bounds.Compact():
 		q, err := m.model.gaussian(1)
 		if err != nil {
@@ -283,6 +286,9 @@ func baseNote(m *Model) string {
 	within := fmt.Sprintf("the rows span %d of %d dimensions, and the model is a density within that subspace", m.Data.Dim-constraints, m.Data.Dim)
 	if m.domain.Ignored() > 0 {
 		within = "the network ignores translations, so every row is centred; " + within
+	}
+	if m.molecule != nil {
+		within += "; it ignores rotations too, so the mixture and the chains use bonds, angles and torsions"
 	}
 	return strings.TrimSuffix(within+"; "+note, "; ")
 }

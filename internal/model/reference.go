@@ -43,9 +43,9 @@ func ReferenceMixture(m *Model) *models.NormalMixture {
 	return m.reference
 }
 
-// fittedMixture returns the mixture of a plain energy's rows, without defensive components; nil if it has none.
+// fittedMixture returns the mixture of a plain energy's rows, without defensive components; nil if it has none, or a molecule's.
 func (m *Model) fittedMixture() *models.NormalMixture {
-	if m.Mixture == nil && m.reference != nil {
+	if m.Mixture == nil && m.reference != nil && m.molecule == nil {
 		return dropComponents(m.reference, m.reference.Defensive)
 	}
 	return m.Mixture
@@ -79,7 +79,9 @@ func (m plainRecipe) setReference(spec *engine.Spec, stored *Constants) error {
 		}
 	}
 	spec.Mixture = m.model.reference
-	if bounds := m.model.bounds(); bounds != nil {
+	if m.model.molecule != nil {
+		spec.Restricted = m.model.molecule.NewReference(m.model.reference)
+	} else if bounds := m.model.bounds(); bounds != nil {
 		spec.Restricted = bounds.RestrictMixture(m.model.reference, m.model.coordinates, m.model.Gaussian)
 	}
 	m.model.proposeFromReference(spec)
@@ -99,6 +101,10 @@ func (m plainRecipe) fitReference(spec *engine.Spec, fitsWall bool) error {
 			return advice.Keyf("tempering.reference", "mixture: %w; use gaussian", err)
 		}
 		fitted = dropComponents(found, 1)
+	}
+	if m.model.molecule != nil {
+		m.model.reference = addDefensive(fitted, m.model.moleculeFitter().listDefensive(fitted))
+		return nil
 	}
 	if fitsWall && spec.Flat != nil && m.model.whitener().isAsked() {
 		m.fitEllipsoid(fitted)
@@ -130,6 +136,9 @@ func (m *Model) searchMixture(d *datasets.Dataset, weights int) (*models.NormalM
 	const rowsPerDim, minRows = 800, 10_000
 	rank := d.Dim - m.coordinates.Constraints()
 	rows, o := m.selectMixtureRows(d, min(max(minRows, rowsPerDim*rank), MaxFittedRows, max(1, subset.MaxBlock/rank)))
+	if m.molecule != nil {
+		rows, rank = m.moleculeFitter().convertFitted(rows), m.molecule.CountCoordinates()
+	}
 	o.Components = limitComponents(weights, rank)
 	mixture, _, err := mixturefit.Fit(rows, rank, o)
 	return mixture, err

@@ -27,6 +27,11 @@ func SearchOfLoop(m *Model, group int) *regularise.Terms {
 }
 
 func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regularise.Terms {
+	if m.molecule != nil && ReferenceMixture(m) != nil && m.Data.N() > 0 {
+		c := m.moleculeFitter().describeTerms()
+		c.Prior, c.SearchPoints, c.Seed = prior, searchPoints, seed
+		return regularise.New(c)
+	}
 	q, in, wall := m.fittedMixture(), m.coordinates, withoutBlend(m.chains.Spec).Flat
 	if m.Config.CheckRecipe().Level < experiment.RecipeWall || q == nil || wall == nil || m.Data.N() == 0 { // A trained model may lack these.
 		return nil

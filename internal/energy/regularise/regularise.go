@@ -19,6 +19,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
+	"github.com/kelvin-ebm/kelvin/internal/energy/molecule"
 	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -29,6 +30,8 @@ import (
 type Config struct {
 	// Coordinates are those of the other fields, if the states lie in a subspace. The network and the [Points] have whole states.
 	Coordinates domain.Coordinates
+	// Molecule replaces these by its internal coordinates; nil for other states.
+	Molecule *molecule.Molecule
 	// Bounds are those of the coordinates; nil for none. The network is neither called nor trained beyond them: it may not be finite there, or
 	// may repeat the rows, as a periodic one does.
 	Bounds *domain.Domain
@@ -172,16 +175,29 @@ func (t *Terms) fold(x []float64) (wasOutside bool) {
 	return true
 }
 
+// embed returns the states of points [n·dim].
+func (t *Terms) embed(x []float64) []float64 {
+	if t.Molecule != nil {
+		return t.Molecule.Embed(x)
+	}
+	return t.Coordinates.Embed(x)
+}
+
 // evaluate calls the network at points [n·dim].
 func (t *Terms) evaluate(x []float64, network Network) ([]probe, error) {
-	energy, gradient, err := network(backend.To32(t.Coordinates.Embed(x)))
+	energy, gradient, err := network(backend.To32(t.embed(x)))
 	if err != nil {
 		return nil, err
 	}
-	slopes := t.Coordinates.PullBack(backend.To64(gradient))
+	energies, slopes := backend.To64(energy), backend.To64(gradient)
+	if t.Molecule != nil {
+		slopes = t.Molecule.PullBack(x, energies, slopes)
+	} else {
+		slopes = t.Coordinates.PullBack(slopes)
+	}
 	probes := make([]probe, len(energy))
 	for i := range probes {
-		probes[i] = probe{x: x[i*t.dim:][:t.dim], gradient: slopes[i*t.dim:][:t.dim], energy: float64(energy[i])}
+		probes[i] = probe{x: x[i*t.dim:][:t.dim], gradient: slopes[i*t.dim:][:t.dim], energy: energies[i]}
 	}
 	return probes, nil
 }
@@ -193,7 +209,7 @@ func (t *Terms) packTerms(terms []term, row []float64) Points {
 		if one.weight == 0 {
 			one.x = row
 		}
-		for _, v := range t.Coordinates.Embed(one.x) {
+		for _, v := range t.embed(one.x) {
 			p.X = append(p.X, float32(v))
 		}
 		p.Weights = append(p.Weights, float32(one.weight))

@@ -5,6 +5,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
+	"github.com/kelvin-ebm/kelvin/internal/energy/molecule"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -19,6 +20,9 @@ func (s Spec) drawCount(rows int) int {
 	}
 	if q, ok := s.Reference.(*domain.Mixture); ok {
 		return 2*samplers.NormalCount(rows, s.dim()) + q.Q.Uniforms()*rows
+	}
+	if q, ok := s.Reference.(*molecule.Reference); ok {
+		return q.CountDrawUniforms(rows)
 	}
 	if _, ok := s.Reference.(*mdn.Network); ok {
 		return samplers.NormalCount(rows, s.dim()) + rows
@@ -37,6 +41,9 @@ func (s Spec) draw(source *samplers.Source, rows int, reference models.Density) 
 	}
 	if q, ok := reference.(domain.MixtureNodes); ok {
 		return q.FromNormal(source.Normal(rows, s.dim()), source.Normal(rows, s.dim()), source.Uniform(rows, s.Reference.(*domain.Mixture).Q.Uniforms()))
+	}
+	if q, ok := reference.(molecule.ReferenceNodes); ok {
+		return q.Draw(source, rows)
 	}
 	if q, ok := reference.(*mdn.Nodes); ok {
 		return q.FromNormal(source.Normal(rows, s.dim()), source.Uniform(rows))
@@ -76,6 +83,20 @@ func (s Spec) round(base, reference models.Density) (to, from func(x *Node) *Nod
 func (s Spec) roundsOnDomain(reference models.Density) (domain.MixtureNodes, bool) {
 	q, ok := reference.(domain.MixtureNodes)
 	return q, ok && s.Sampler.Mass.FollowsData()
+}
+
+// roundsOnMolecule returns the reference if it is that of a molecule, and the chains move in its internal coordinates.
+func (s Spec) roundsOnMolecule(reference models.Density) (molecule.ReferenceNodes, bool) {
+	q, ok := reference.(molecule.ReferenceNodes)
+	return q, ok && s.Sampler.Mass.FollowsData()
+}
+
+// turnCount is the number of uniform numbers with which rows get their orientations after such moves.
+func (s Spec) turnCount(rows int) int {
+	if _, ok := s.Reference.(*molecule.Reference); ok && s.Sampler.Mass.FollowsData() {
+		return molecule.CountTurnUniforms(rows)
+	}
+	return 0
 }
 
 // path builds the annealing path of the network with its weights, within the sampler's box. On a domain it is that of the folded states,

@@ -38,6 +38,9 @@ func (c *Chains) path(n programs.Nodes, weights []*Node) samplers.Path {
 // target returns the distribution of rows at their β, in the coordinates in which they move: to converts to these coordinates, from
 // converts back.
 func (c *Chains) target(n programs.Nodes, weights []*Node, beta *Node) (t samplers.Target, to, from func(x *Node) *Node) {
+	if q, ok := c.spec.roundsOnMolecule(c.reference.In(n)); ok {
+		return samplers.Target{Path: q.Path(models.Over(models.At(c.spec.Network, weights), c.base.In(n))), Beta: beta}, q.Round, q.Unround
+	}
 	t = samplers.Target{Path: c.path(n, weights), Beta: beta}
 	if to, from = c.spec.round(c.base.In(n), c.reference.In(n)); to == nil {
 		same := func(x *Node) *Node { return x }
@@ -211,7 +214,7 @@ func (c *Chains) explored(n programs.Nodes, steps int) []*Node {
 			steps: steps, sizes: walking(n["step_size"]), stepTable: n["step_table"], noiseTable: n["noise_table"]}
 		w.source = samplers.NewSource(n["key"], f32, steps*samplers.StepCount(c.spec.kernel(nil, nil, nil), rows-still, c.spec.dim())+
 			c.spec.Sampler.Slices*samplers.StepCount(samplers.SliceSteps{}, rows-still, c.spec.dim())+
-			c.spec.Sampler.Independent*(c.spec.drawCount(rows-still)+rows-still))
+			c.spec.Sampler.Independent*(c.spec.drawCount(rows-still)+rows-still)+c.spec.turnCount(rows-still))
 		target, to, from := c.target(n, weights, walking(beta))
 		target.Scales = scalesOf(n)
 		start := recall(n, target, to(walking(live)))
@@ -239,6 +242,8 @@ func (c *Chains) explored(n programs.Nodes, steps int) []*Node {
 		states := from(end.X)
 		if q, ok := c.spec.roundsOnDomain(c.reference.In(n)); ok {
 			states = q.Settle(states)
+		} else if q, ok := c.spec.roundsOnMolecule(c.reference.In(n)); ok {
+			states = q.Turn(states, w.source)
 		} else if c.spec.Domain != nil {
 			end.X, end.Grad = c.spec.Domain.Settle(end.X, end.Grad)
 			states = end.X

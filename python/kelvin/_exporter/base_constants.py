@@ -35,6 +35,8 @@ def energy_constants(run: str) -> dict[str, Any]:
         out.update(ellipsoid=saved["kelvin.base.ellipsoid"])
     if "kelvin.domain" in saved:
         out.update(_domain_constants(saved["kelvin.domain"], len(shift), int(saved.get("kelvin.symmetries", [0])[0])))
+    if "kelvin.molecule" in saved:
+        out.update(_molecule_constants(saved["kelvin.molecule"], len(shift) // 3))
     if "kelvin.context.scale" in saved:
         shift = saved["kelvin.context.shift"]
         rounded = shift.astype("float32").astype("float64")
@@ -109,6 +111,16 @@ def _domain_constants(numbers: Any, dim: int, ignored: int) -> dict[str, Any]:
         if ignored:
             out.update(ignored_normals=vectors[1 : 1 + ignored])
     return out
+
+
+def _molecule_constants(numbers: Any, count: int) -> dict[str, Any]:
+    """The pairs of atoms as differences [pairs, count], and the wall of their distances. Kelvin's internal/energy/molecule has the layout."""
+    import numpy as np
+
+    atoms, parents = numbers[: 2 * count].astype(int).reshape(2, count)
+    ends = np.eye(count)[atoms]
+    pairs = np.concatenate([(ends - ends[parents])[1:], (ends - ends[parents[parents]])[2:]])
+    return {"molecule_pairs": pairs, "molecule_wall": numbers[-2 * len(pairs) - 1 :]}
 
 
 def _map_constants(transform: bytes) -> dict[str, Any]:

@@ -108,6 +108,8 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
         seen = _project_states(xp, c, c["outer_ellipsoid"], z)
     if "student_degrees" in c:
         log_q = log_q + _log_students(xp, _select_prefixed(c, "student_"), seen)
+    if "molecule_wall" in c:
+        log_q = log_q - _measure_wall_of_molecule(xp, c, seen)
     if "site_logs" in c:
         log_q = (z * c["site_logs"]).sum(1) - c["site_normaliser"]
     if "mdn_slope" in c:
@@ -133,6 +135,13 @@ def _measure_wall(xp: Any, c: dict[str, Any], z: Any) -> Any:
         return wall
     inner = xp.minimum(wall, c["outer_nats"])
     return inner + power * xp.log1p((wall - inner) / power)
+
+
+def _measure_wall_of_molecule(xp: Any, c: dict[str, Any], z: Any) -> Any:
+    """The energy [n] of the wall on the distances within frames z [n, dim]. Kelvin's internal/energy/molecule has the formula."""
+    stiffness = 2
+    between = (z.reshape(len(z), 1, -1, 3) * c["molecule_pairs"][:, :, None]).sum(2)
+    return stiffness * _measure_excess(xp, c["molecule_wall"], xp.sqrt((between**2).sum(2))) ** 2
 
 
 def _project_states(xp: Any, c: dict[str, Any], ellipsoid: Any, z: Any) -> Any:
