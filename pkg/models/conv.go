@@ -193,7 +193,7 @@ func moreRows(x *Node, rows int) *Node {
 		return x
 	}
 	y := Pad(x, ScalarZero(x.Graph(), x.DType()), PadAxis{End: rows - was}, PadAxis{})
-	return derivatives.Set(y, derivatives.By{X: x, Back: func(v *Node) *Node { return firstRows(v, was) }})
+	return derivatives.SetLinear(y, linesWithLength(0, rows), derivatives.By{X: x, Back: func(v *Node) *Node { return firstRows(v, was) }})
 }
 
 func firstRows(x *Node, rows int) *Node {
@@ -201,7 +201,8 @@ func firstRows(x *Node, rows int) *Node {
 	if was == rows {
 		return x
 	}
-	return derivatives.Set(Slice(x, AxisRange(0, rows)), derivatives.By{X: x, Back: func(v *Node) *Node { return moreRows(v, was) }})
+	y := Slice(x, AxisRange(0, rows))
+	return derivatives.SetLinear(y, linesWithLength(0, rows), derivatives.By{X: x, Back: func(v *Node) *Node { return moreRows(v, was) }})
 }
 
 // sumOfPixels is [batch, channels] or [batch/16, channels, 16].
@@ -243,7 +244,12 @@ func withLength(x *Node, axis, length int) *Node {
 		edge.Dimensions[axis] = length - was
 		y = Concatenate([]*Node{x, Zeros(x.Graph(), edge)}, axis)
 	}
-	return derivatives.Set(y, derivatives.By{X: x, Back: func(v *Node) *Node { return withLength(v, axis, was) }})
+	return derivatives.SetLinear(y, linesWithLength(axis, length), derivatives.By{X: x, Back: func(v *Node) *Node { return withLength(v, axis, was) }})
+}
+
+// linesWithLength returns withLength for arrays with an additional first axis, see [derivatives.SetLinear].
+func linesWithLength(axis, length int) func(x *Node) *Node {
+	return func(x *Node) *Node { return withLength(x, axis+1, length) }
 }
 
 // halved is the mean over 2×2 pixels, [batch, height, width, channels] → [batch, ⌈height/2⌉, ⌈width/2⌉, channels].

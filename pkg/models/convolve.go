@@ -25,9 +25,9 @@ const (
 
 // convolve is ∂T/∂v.
 func convolve(x, w *Node) *Node {
-	return bilinear(correlate(x, w),
-		x, func(v *Node) *Node { return convolveBack(v, w, x.Shape().Dimensions[3]) },
-		w, func(v *Node) *Node { return kernelGradient(x, v, w.Shape().Dimensions[0]) })
+	return derivatives.SetLinear(correlate(x, w), derivatives.AsOneBatch(func(u *Node) *Node { return convolve(u, w) }),
+		derivatives.By{X: x, Back: func(v *Node) *Node { return convolveBack(v, w, x.Shape().Dimensions[3]) }},
+		derivatives.By{X: w, Back: func(v *Node) *Node { return kernelGradient(x, v, w.Shape().Dimensions[0]) }})
 }
 
 // convolveBack is ∂T/∂x: a convolution of v with the kernel turned by 180° and with its
@@ -35,16 +35,16 @@ func convolve(x, w *Node) *Node {
 func convolveBack(v, w *Node, in int) *Node {
 	inputs, out := w.Shape().Dimensions[0], w.Shape().Dimensions[1]
 	turned := Transpose(Reverse(Reshape(w, inputs/in, in, out), 0), 1, 2)
-	return bilinear(correlate(v, Reshape(turned, inputs/in*out, in)),
-		v, func(u *Node) *Node { return convolve(u, w) },
-		w, func(u *Node) *Node { return kernelGradient(u, v, inputs) })
+	return derivatives.Set(correlate(v, Reshape(turned, inputs/in*out, in)),
+		derivatives.By{X: v, Back: func(u *Node) *Node { return convolve(u, w) }},
+		derivatives.By{X: w, Back: func(u *Node) *Node { return kernelGradient(u, v, inputs) }})
 }
 
 // kernelGradient is ∂T/∂w, [inputs, out]. A kernel of 3×3 has 9·in inputs, one of 1×1 has in.
 func kernelGradient(x, v *Node, inputs int) *Node {
-	return bilinear(correlatePixels(x, v, inputs),
-		x, func(u *Node) *Node { return convolveBack(v, u, x.Shape().Dimensions[3]) },
-		v, func(u *Node) *Node { return convolve(x, u) })
+	return derivatives.Set(correlatePixels(x, v, inputs),
+		derivatives.By{X: x, Back: func(u *Node) *Node { return convolveBack(v, u, x.Shape().Dimensions[3]) }},
+		derivatives.By{X: v, Back: func(u *Node) *Node { return convolve(x, u) }})
 }
 
 // correlate computes patches(x) w.
@@ -111,9 +111,4 @@ func mixChannels(h, w *Node) *Node {
 		return DotGeneral(h, []int{3}, nil, w, []int{0}, nil)
 	}
 	return convolve(h, w)
-}
-
-// bilinear returns y, a function of a and b, with custom derivatives: da and db build ∂L/∂a and ∂L/∂b from ∂L/∂y.
-func bilinear(y, a *Node, da func(v *Node) *Node, b *Node, db func(v *Node) *Node) *Node {
-	return derivatives.Set(y, derivatives.By{X: a, Back: da}, derivatives.By{X: b, Back: db})
 }

@@ -48,7 +48,7 @@ type correlation struct {
 }
 
 func (c correlation) forward(x, w *Node) *Node {
-	return Set(c.correlate(x, w, c.Strides, c.Pads, nil, c.Dilations),
+	return SetLinear(c.correlate(x, w, c.Strides, c.Pads, nil, c.Dilations), AsOneBatch(func(u *Node) *Node { return c.forward(u, w) }),
 		By{x, func(v *Node) *Node { return c.toImages(v, w) }},
 		By{w, func(v *Node) *Node { return c.toKernels(x, v) }})
 }
@@ -66,7 +66,7 @@ func (c correlation) toImages(v, w *Node) *Node {
 	flipped = Reshape(flipped, append([]int{c.Groups, d[0] / c.Groups, d[1]}, d[2:]...)...)
 	flipped = Reshape(TransposeAllAxes(flipped, append([]int{0, 2, 1}, axes(3, flipped.Rank())...)...), append([]int{c.Groups * d[1], d[0] / c.Groups}, d[2:]...)...)
 	ones := slices.Repeat([]int{1}, len(c.x))
-	return Set(c.correlate(v, flipped, ones, pads, c.Strides, c.Dilations),
+	return SetLinear(c.correlate(v, flipped, ones, pads, c.Strides, c.Dilations), AsOneBatch(func(u *Node) *Node { return c.toImages(u, w) }),
 		By{v, func(u *Node) *Node { return c.forward(u, w) }},
 		By{w, func(u *Node) *Node { return c.toKernels(u, v) }})
 }

@@ -94,6 +94,15 @@ func (e *expansion) linear(n *Node, in []*series, op func(operands []*Node, lead
 	return out
 }
 
+// applyLinear is the rule of an operation that is linear in an operand x with the series s. apply computes it for [lines, x...].
+func (e *expansion) applyLinear(x *Node, s *series, apply func(x *Node) *Node) *series {
+	out := &series{along: apply(e.slopes(s, x))}
+	if s.second != nil {
+		out.second = Squeeze(apply(InsertAxes(full(s.second, x), 0)), 0)
+	}
+	return out
+}
+
 // factor is an operand of a matrix product.
 type factor struct {
 	n               *Node

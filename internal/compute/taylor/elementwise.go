@@ -13,8 +13,8 @@ type partials struct {
 	aa, ab, bb *Node // ∂²f/∂a², 2∂²f/∂a∂b, ∂²f/∂b²; nil for 0
 }
 
-// derivatives returns the partials of an elementwise node; ok is false for other nodes.
-func derivatives(n *Node) (p partials, ok bool) {
+// partialsOf returns the partials of an elementwise node; ok is false for other nodes.
+func partialsOf(n *Node) (p partials, ok bool) {
 	a := n.Inputs()[0]
 	number := func(v float64) *Node { return Scalar(n.Graph(), n.DType(), v) }
 	switch n.Type() {

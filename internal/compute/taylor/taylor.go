@@ -16,8 +16,12 @@ package taylor
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	. "github.com/gomlx/gomlx/core/graph"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
+	"github.com/kelvin-ebm/kelvin/internal/compute/nodes"
 )
 
 // ErrNoRule is wrapped by the error for an operation that this package cannot differentiate. The graph can still be used; compute the
@@ -87,6 +91,8 @@ func (e *expansion) of(n *Node) (*series, error) {
 	operands := n.Inputs()
 	if custom := customOf(n); custom != nil {
 		operands = custom.operands
+	} else if tied, _ := derivatives.FindLinear(n); tied != nil {
+		operands = tied
 	}
 	in := make([]*series, len(operands))
 	moves := false
@@ -114,10 +120,14 @@ func (e *expansion) rule(n *Node, in []*series) (*series, error) {
 	if custom := customOf(n); custom != nil {
 		return e.custom(custom, in), nil
 	}
+	isFirstAlone := !slices.ContainsFunc(in[1:], func(s *series) bool { return s != nil }) // as images are, unless they decide their kernel
+	if operands, apply := derivatives.FindLinear(n); apply != nil && isFirstAlone {
+		return e.applyLinear(operands[0], in[0], apply), nil
+	}
 	if n.CustomGradient() != nil {
 		return nil, fmt.Errorf("%w for a gradient of the caller's own, at %s", ErrNoRule, n)
 	}
-	if p, ok := derivatives(n); ok {
+	if p, ok := partialsOf(n); ok {
 		return e.elementwise(n, in, p), nil
 	}
 	if op, ok := linear(n); ok {
@@ -128,6 +138,12 @@ func (e *expansion) rule(n *Node, in []*series) (*series, error) {
 		return e.product(n, in), nil
 	case NodeTypeWhere:
 		return e.choice(n, in), nil
+	case NodeTypePad:
+		if isFirstAlone {
+			return e.applyLinear(n.Inputs()[0], in[0], func(x *Node) *Node {
+				return Pad(x, ScalarZero(n.Graph(), n.DType()), slices.Insert(nodes.PadAxes(n), 0, PadAxis{})...)
+			}), nil
+		}
 	}
 	return nil, fmt.Errorf("%w for %s", ErrNoRule, n)
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/gomlx/gomlx/core/autodiff"
 	. "github.com/gomlx/gomlx/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 	"github.com/kelvin-ebm/kelvin/internal/compute/taylor"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -80,9 +81,21 @@ func functions() []function {
 			{"two layers", func(x *Node) *Node { return DotProduct(Tanh(DotProduct(x, weights(x, 4, 5))), weights(x, 5, 2)) }},
 			{"weights on the left", func(x *Node) *Node { return Einsum("io,bi->ob", weights(x, 4, 5), u(x)) }},
 			{"softmax", func(x *Node) *Node { return Softmax(u(x), -1) }},
+			{"Pad", func(x *Node) *Node {
+				return Tanh(Pad(u(x), ScalarOne(x.Graph(), x.DType()), PadAxis{End: 1}, PadAxis{Start: 2, Interior: 1}))
+			}},
+			{"Correlate", func(x *Node) *Node {
+				return Tanh(derivatives.Correlate(Reshape(u(x), 3, 1, 4), weights(x, 2, 1, 3), strided))
+			}},
+			{"CorrelateBack", func(x *Node) *Node {
+				return Tanh(derivatives.CorrelateBack(Reshape(u(x), 3, 2, 2), weights(x, 2, 1, 3), strided, []int{4}))
+			}},
 			{"x itself", func(x *Node) *Node { return x }},
 		})
 }
+
+// strided is a convolution from 4 pixels to 2, for kernels of 3.
+var strided = derivatives.Convolution{Strides: []int{2}, Dilations: []int{1}, Pads: [][2]int{{1, 1}}, Groups: 1}
 
 // swapped exchanges the halves of the rows.
 func swapped(x *Node) *Node {
@@ -190,7 +203,8 @@ func TestOperationsWithoutARule(t *testing.T) {
 	out := testutil.Eval(t, b, dtypes.Float64, []testutil.Tensor{testutil.Array([]float64{1, 2}, 1, 2)}, func(in []*Node) []*Node {
 		x := models.Pass(in[0])
 		v := OnesLike(InsertAxes(x, 0))
-		for name, y := range map[string]*Node{"ReduceMax": ReduceMax(x, 1), "gradient of the caller's own": own(x)} {
+		ownKernel := derivatives.Correlate(Reshape(x, 1, 1, 2), Reshape(x, 1, 1, 2), strided) // not linear in x
+		for name, y := range map[string]*Node{"ReduceMax": ReduceMax(x, 1), "gradient of the caller's own": own(x), "caller's own": ownKernel} {
 			if _, _, err := taylor.Curvature(Square(y), x, v); !errors.Is(err, taylor.ErrNoRule) || !strings.Contains(err.Error(), name) {
 				t.Errorf("%s: error %v, want one without a rule that names it", name, err)
 			}
