@@ -30,18 +30,19 @@ func (o *opener) openChains(b *Backend, cfg Config) error {
 	return nil
 }
 
-// ForChains returns the backend for Markov chains: b itself, or one of kind go if the configuration asks for it. build builds the graph of
-// a chain step from inputs of these shapes. With auto, kind go is used unless XLA saves more time in a typical training than it needs
-// to compile, as for operations without a kernel in Go. The choice only depends on the graph, so a repeated or extended training gets
-// the same bits.
-func (b *Backend) ForChains(inputs []Input, build func(in []*graph.Node) []*graph.Node) *Backend {
+// ForChains returns the backend for Markov chains, descents and flows: b itself, or one of kind go if the configuration asks for it. build
+// builds the graph of a step from inputs of these shapes. The job takes so many steps, and its programs contain so many copies of one.
+//
+// With auto, kind go is used unless XLA saves more time than it needs to compile, as in a long job with operations that have no kernel in
+// Go. The choice is estimated from the graph and not measured, so a repeated job gets the same bits.
+func (b *Backend) ForChains(steps, copies int, inputs []Input, build func(in []*graph.Node) []*graph.Node) *Backend {
 	if b.chains == nil {
 		return b
 	}
 	if !b.judged {
 		return b.chains
 	}
-	if judge := b.judge(inputs, build); judge == nil || judge.Slow() { // compiling a graph that cannot be built on b returns the error
+	if judge := b.judge(inputs, build); judge == nil || judge.Slow(steps, copies) { // compiling a graph that cannot be built on b returns the error
 		return b
 	}
 	return b.chains

@@ -51,7 +51,7 @@ func ConvolutionKinds() []string { return []string{XLAConvolutions, Patches} }
 type Config struct {
 	Kind    string `yaml:"kind" json:"kind"`       // auto, xla:cuda, xla:cpu or go
 	Threads int    `yaml:"threads" json:"threads"` // of the CPU; with XLA a part of a run's identity, since it changes bits
-	// Chains selects the backend for Markov chains: kind go, or the same backend as for everything else. Auto selects go for the networks
+	// Chains selects the backend for Markov chains, descents and flows: kind go, or the same backend as for everything else. Auto selects go for the networks
 	// that it is fast at, if Kind is auto too and selects xla:cpu; see [Backend.ForChains]. "" means same.
 	Chains string `yaml:"chains" json:"chains"`
 	// Precision is that of the hidden layers in a training on a GPU, see [CompileForTraining]; "" means float32. Other backends

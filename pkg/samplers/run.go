@@ -59,6 +59,7 @@ type RunOptions struct {
 // Trace is the result of a sampler's run. Arrays are row-major; Kept is the number of stored steps.
 type Trace struct {
 	Chains, Dim, Kept int
+	Backend           string // the kind that has computed
 
 	X          []float64 // [chains, dim]: the last states
 	Trajectory []float64 // [chains, kept, dim]; nil unless asked for
@@ -237,8 +238,8 @@ func (o RunOptions) validateLabels(classes int) (errs []error) {
 	return errs
 }
 
-// Run samples an energy or a field. Every program is compiled before the first step; states stay on the device. It ends early
-// with the context's error.
+// Run samples an energy or a field, on the backend that [backend.Backend.ForChains] chooses for it. Every program is compiled before the
+// first step; states stay on the device. It ends early with the context's error.
 func Run(ctx context.Context, b *backend.Backend, o RunOptions) (*Trace, error) {
 	if err := o.Validate(); err != nil {
 		return nil, fmt.Errorf("samplers: %w", err)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"sync"
 
 	"github.com/gomlx/compute/shapes"
 	. "github.com/gomlx/gomlx/core/graph"
@@ -86,7 +87,9 @@ func (o RunOptions) chains(ctx context.Context, b *backend.Backend, t *Trace) (e
 	if err != nil {
 		return err
 	}
-	program, err := r.compile(b)
+	b = r.chooseBackend(b)
+	t.Backend = b.Kind()
+	program, err := backend.Compile(b, r.Sampler.Kind, r.inputs(), r.build)
 	if err != nil {
 		return err
 	}
@@ -117,7 +120,7 @@ func (o RunOptions) chains(ctx context.Context, b *backend.Backend, t *Trace) (e
 			s.release()
 			s, call = r.begin(starts.x), -1
 			r.accepted, r.states, r.energies = 0, nil, nil
-			*t = Trace{Chains: t.Chains, Dim: t.Dim, StepFactor: t.StepFactor, double: t.double} // an adapted step size is kept
+			*t = Trace{Chains: t.Chains, Dim: t.Dim, Backend: t.Backend, StepFactor: t.StepFactor, double: t.double} // an adapted step size is kept
 		}
 	}
 	t.AcceptRate = math.NaN()
@@ -152,7 +155,7 @@ func (r *chainRun) begin(x []float64) *chainState {
 
 func (s *chainState) release() { backend.Release(s.x, s.aux) }
 
-// call makes the steps of a block with step sizes times a factor, and returns what compile lists after the state.
+// call makes the steps of a block with step sizes times a factor, and returns what build lists after the state.
 func (r *chainRun) call(program *backend.Program, theta *tensors.Tensor, s *chainState, call int, factor float64) ([]*tensors.Tensor, error) {
 	tables, key := r.tables(call*r.block-r.first, factor), r.key(call)
 	out, err := program.Run(theta, s.x, s.aux, key, tables)
@@ -181,44 +184,53 @@ func (r *chainRun) tables(from int, factor float64) *tensors.Tensor {
 	return r.upload(v, 3, r.block)
 }
 
-// compile compiles a block. Inputs: theta, x, aux, key, tables. Outputs: x, aux, accepted [block] (the number of chains),
-// not finite [block, chains], whether energy and gradient were finite at the start [chains], and for the places that may be kept mean and variance [places, dim], energies [places, chains]
-// and, if asked for, the states [places, chains, dim].
-func (r *chainRun) compile(b *backend.Backend) (*backend.Program, error) {
-	dtype, dim := r.dtype(), r.Network.Dim()
-	in := []backend.Input{r.thetaInput(), r.statesInput(), {Name: "aux", Shape: shapes.Make(dtype, r.Chains, dim)},
-		{Name: "key", Shape: KeyShape}, {Name: "tables", Shape: shapes.Make(dtype, 3, r.block)}}
-	return backend.Compile(b, r.Sampler.Kind, in, func(in []*Node) []*Node {
-		theta, x, aux, key, tables := in[0], in[1], in[2], in[3], in[4]
-		energy := models.At(r.Network.(models.Energy), r.weights(theta))
-		target := Target{Path: r.Sampler.Confine(Power(energy)), Beta: Ones(x.Graph(), shapes.Make(dtype, r.Chains))}
-		source := NewSource(key, dtype, r.block*StepCount(r.kernel, r.Chains, dim))
-		at := func(table, m int) *Node { return Reshape(Slice(tables, AxisElem(table), AxisElem(m))) }
+// chooseBackend returns the backend for the run, judged by a block of one step that stores nothing.
+func (r *chainRun) chooseBackend(b *backend.Backend) *backend.Backend {
+	step := *r
+	step.block, step.places = 1, nil
+	return b.ForChains(r.steps, r.block, step.inputs(), step.build)
+}
 
-		p := target.At(x)
-		p.Aux = aux
-		good := oneWhere(LogicalAnd(IsFinite(p.LogP), IsFinite(ReduceSum(p.Grad, -1))))
-		var accepted, lost []*Node
-		var kept []Point
-		for m := range r.block {
-			kernel := r.Sampler.NewKernel(at(1, m))
-			next, info := kernel.Step(target, p, BroadcastToDims(at(0, m), r.Chains), source.Step(kernel, r.Chains, dim))
-			made := GreaterThan(at(2, m), ScalarZero(x.Graph(), dtype))
-			p = where(made, next, p)
-			count := ConvertDType(made, dtypeOfInfo)
-			lost = append(lost, Reshape(Mul(info.NonFinite, count), 1, r.Chains))
-			taken := ScalarZero(x.Graph(), dtypeOfInfo)
-			if info.Accept != nil {
-				taken = Mul(ReduceAllSum(info.Accept), count)
-			}
-			accepted = append(accepted, Reshape(taken, 1))
-			if len(kept) < len(r.places) && r.places[len(kept)] == m {
-				kept = append(kept, p)
-			}
+// inputs are those of a block: theta, x, aux, key, tables.
+func (r *chainRun) inputs() []backend.Input {
+	return []backend.Input{r.thetaInput(), r.statesInput(), {Name: "aux", Shape: r.statesInput().Shape},
+		{Name: "key", Shape: KeyShape}, {Name: "tables", Shape: shapes.Make(r.dtype(), 3, r.block)}}
+}
+
+// build builds a block. Outputs: x, aux, accepted [block] (the number of chains), not finite [block, chains], whether energy and gradient
+// were finite at the start [chains], and for the places that may be kept mean and variance [places, dim], energies [places, chains] and, if
+// asked for, the states [places, chains, dim].
+func (r *chainRun) build(in []*Node) []*Node {
+	dtype, dim := r.dtype(), r.Network.Dim()
+	theta, x, aux, key, tables := in[0], in[1], in[2], in[3], in[4]
+	energy := models.At(r.Network.(models.Energy), r.weights(theta))
+	target := Target{Path: r.Sampler.Confine(Power(energy)), Beta: Ones(x.Graph(), shapes.Make(dtype, r.Chains))}
+	source := NewSource(key, dtype, r.block*StepCount(r.kernel, r.Chains, dim))
+	at := func(table, m int) *Node { return Reshape(Slice(tables, AxisElem(table), AxisElem(m))) }
+
+	p := target.At(x)
+	p.Aux = aux
+	good := oneWhere(LogicalAnd(IsFinite(p.LogP), IsFinite(ReduceSum(p.Grad, -1))))
+	var accepted, lost []*Node
+	var kept []Point
+	for m := range r.block {
+		kernel := r.Sampler.NewKernel(at(1, m))
+		next, info := kernel.Step(target, p, BroadcastToDims(at(0, m), r.Chains), source.Step(kernel, r.Chains, dim))
+		made := GreaterThan(at(2, m), ScalarZero(x.Graph(), dtype))
+		p = where(made, next, p)
+		count := ConvertDType(made, dtypeOfInfo)
+		lost = append(lost, Reshape(Mul(info.NonFinite, count), 1, r.Chains))
+		taken := ScalarZero(x.Graph(), dtypeOfInfo)
+		if info.Accept != nil {
+			taken = Mul(ReduceAllSum(info.Accept), count)
 		}
-		out := []*Node{p.X, p.Aux, Concatenate(accepted, 0), Concatenate(lost, 0), good}
-		return append(out, r.record(kept)...)
-	})
+		accepted = append(accepted, Reshape(taken, 1))
+		if len(kept) < len(r.places) && r.places[len(kept)] == m {
+			kept = append(kept, p)
+		}
+	}
+	out := []*Node{p.X, p.Aux, Concatenate(accepted, 0), Concatenate(lost, 0), good}
+	return append(out, r.record(kept)...)
 }
 
 // record builds the stored values of some points.
@@ -279,12 +291,14 @@ func (r *chainRun) collect(t *Trace, out []*tensors.Tensor, from int) error {
 		r.sizes.Move()
 		t.StepFactor = r.sizes.Factors()[0]
 	}
-	var recorded [4][]float64 // mean, variance, energies, states
-	for i, o := range out[3:] {
-		if recorded[i], err = backend.ReadFloats(o); err != nil {
-			return err
+	readRecorded := sync.OnceValues(func() (recorded [4][]float64, err error) { // most blocks of a descent or a burn-in keep nothing
+		for i, o := range out[3:] { // mean, variance, energies, states
+			if recorded[i], err = backend.ReadFloats(o); err != nil {
+				break
+			}
 		}
-	}
+		return recorded, err
+	})
 	place := 0
 	for i := range r.block {
 		step := from + i - r.Burn // number among the steps that count
@@ -296,6 +310,10 @@ func (r *chainRun) collect(t *Trace, out []*tensors.Tensor, from int) error {
 			continue
 		}
 		if counts && (step+1)%r.Thin == 0 {
+			recorded, err := readRecorded()
+			if err != nil {
+				return err
+			}
 			r.keep(t, recorded, place, r.accepted/float64(r.Chains)/float64(step+1))
 		}
 		place++

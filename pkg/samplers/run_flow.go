@@ -46,6 +46,8 @@ func (o RunOptions) flow(ctx context.Context, b *backend.Backend, t *Trace) (err
 	}
 	defer func() { backend.Release(append(r.extras, r.x)...) }()
 
+	b = r.chooseBackend(b)
+	t.Backend = b.Kind()
 	advance, closeAll, err := r.compile(b)
 	if err != nil {
 		return err
@@ -139,6 +141,15 @@ func (r *flowRun) extraInputs() []backend.Input {
 		in = append(in, backend.Input{Name: "labels", Shape: shapes.Make(dtypes.Int32, r.Chains)})
 	}
 	return in
+}
+
+// chooseBackend returns the backend for the flow, judged by one evaluation of its drift. An adaptive scheme counts as one with fixed steps.
+func (r *flowRun) chooseBackend(b *backend.Backend) *backend.Backend {
+	inputs := append([]backend.Input{r.statesInput(), {Name: "t", Shape: shapes.Make(r.dtype(), r.Chains)}}, r.extraInputs()...)
+	stages := r.flow.Scheme.Evaluations()
+	return b.ForChains(r.flow.Steps*stages, stages, inputs, func(in []*Node) []*Node {
+		return []*Node{r.flow.Drift(r.field(in[2:]))(in[0], in[1])}
+	})
 }
 
 // flowSteps moves the states along some of the times; from is the number of the first.

@@ -12,31 +12,37 @@ type cost struct {
 	fallen       float64 // operations on GoMLX's Go backend
 }
 
-// Rough constants of the comparison with XLA on a CPU. docs/decisions/032-chains-beside-the-loss.md has the measurements.
+// The arguments of [Backend.Slow] for chains that can be continued. Their length must not decide their backend, and so their bits.
 const (
-	typicalCalls     = 30_000 // 3,000 training steps of 10 chain steps
-	compileTime      = 50e6   // nanoseconds for each operation of a chain step, in all programs of the chains
-	quickCompilation = 20e9   // nanoseconds
-	patchesGain      = 0.4    // what XLA saves in networks that pad and concatenate much, as a share of their work
+	TypicalSteps  = 30_000 // 3,000 training steps of 10 chain steps
+	TypicalCopies = 10
+)
+
+// Rough constants of the comparison with XLA on a CPU.
+const (
+	compileTime      = 5e6  // nanoseconds for each operation
+	quickCompilation = 20e9 // nanoseconds
+	patchesGain      = 0.4  // what XLA saves in networks that pad and concatenate much, as a share of their work
 	fallenSlowdown   = 20
 	fallenOverhead   = 5000 // nanoseconds for each operation
 )
 
-// Slow reports whether XLA would run the graphs so far in less time over a typical training, its compilation included. XLA gains on
-// operations that have no kernel here, and on patches that are concatenated; it loses on attention and on 3×3 convolutions.
-func (b *Backend) Slow() bool {
+// Slow reports whether XLA would take less time for a number of steps, each of which is the graphs so far, if it first has to compile some
+// copies of them. XLA gains on operations that have no kernel here, and on patches that are concatenated; it loses on attention and on 3×3
+// convolutions.
+func (b *Backend) Slow(steps, copies int) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	c := b.cost
-	compilation := float64(c.operations) * compileTime
-	if len(b.fall) > 0 && compilation < quickCompilation { // not worth relying on the estimate
+	compilation := float64(c.operations*copies) * compileTime
+	if steps >= TypicalSteps && len(b.fall) > 0 && compilation < quickCompilation { // not worth relying on the estimate
 		return true
 	}
 	gain := c.fallen - c.convolutions
 	if c.products > c.work/5 && c.moved > c.products/8 {
 		gain += patchesGain * (c.work - c.convolutions)
 	}
-	return gain*typicalCalls > compilation
+	return gain*float64(steps) > compilation
 }
 
 // Multiplications returns how many multiplications the matrix products of the graphs compiled so far take.

@@ -10,6 +10,7 @@ import (
 
 	. "github.com/gomlx/gomlx/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
 	"github.com/kelvin-ebm/kelvin/internal/compute/compiled"
 	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -162,7 +163,7 @@ func (d Device) ForChains(step Program) Device {
 	key := step.key()
 	isOnChains, isKnown := d.cache.onChains.Load(key)
 	if !isKnown || step.Of == "" {
-		isOnChains = d.Backend.ForChains(step.inputs(), step.build) != d.Backend
+		isOnChains = d.Backend.ForChains(blocks.TypicalSteps, blocks.TypicalCopies, step.inputs(), step.build) != d.Backend
 		d.cache.onChains.Store(key, isOnChains)
 	}
 	if isOnChains.(bool) {
