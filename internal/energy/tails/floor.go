@@ -4,11 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"gonum.org/v1/gonum/floats"
-	"gonum.org/v1/gonum/mat"
-
-	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
-	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -38,20 +33,11 @@ func (m Model) describeRows() (q *models.NormalMixture, columns []int) {
 	return q, columns
 }
 
-// findUsualWidth returns the width of a mixture that most rows have.
-func findUsualWidth(q *models.NormalMixture) float64 { return q.Widths[floats.MaxIdx(q.Shares)] }
-
 // newStudents returns a Student distribution for each component of [Model.describeRows].
 func (m Model) newStudents() *students.Mixture {
 	q, columns := m.describeRows()
-	rank := len(columns)
-	p := students.Parameters{Dim: m.Network.Dim(), Columns: columns, Means: slices.Concat(q.Means...)}
-	for k, factor := range q.Factors {
-		whitening := dense.PackLower(dense.InvertLower(factor, rank), rank)
-		floats.Scale(1/findUsualWidth(q), whitening)
-		p.Whitenings = append(p.Whitenings, backend.To32(whitening)...)
-		p.LogWeights, p.Degrees = append(p.LogWeights, math.Log(q.Weights[k])), append(p.Degrees, degrees)
-	}
+	p := students.WithTails(q, degrees)
+	p.Dim, p.Columns = m.Network.Dim(), columns
 	return students.New(p)
 }
 
@@ -84,70 +70,25 @@ func (m Model) fold(states []float64) []float64 {
 // coordinates can have. It is +Inf without a floor, unless these alone put the state beyond the inner ellipsoid, and in a
 // subspace, where they may determine others.
 func (t *Tails) IntegrateFloor(state []float64) float64 {
-	if t.Floor == nil || t.model.Coordinates.Constraints() > 0 || !t.model.isSurelyBeyond(state) {
+	if t.Floor == nil || t.model.Coordinates.Constraints() > 0 || !t.isSurelyBeyond(state) {
 		return math.Inf(1)
 	}
-	q, columns := t.model.describeRows()
 	highest := t.Level
-	var known []int // among the columns
 	for j, v := range state {
-		switch i, isColumn := slices.BinarySearch(columns, j); {
-		case isColumn && !math.IsNaN(v):
-			known = append(known, i)
-		case !isColumn && math.IsNaN(v):
+		if _, isColumn := slices.BinarySearch(t.Floor.Columns, j); !isColumn && math.IsNaN(v) {
 			highest -= math.Log(t.model.Domain.Interval(j).Width())
 		}
 	}
-	logs, apart := make([]float64, len(q.Weights)), make([]float64, len(known))
-	for k, factor := range q.Factors {
-		for at, i := range known {
-			apart[at] = (state[columns[i]] - q.Means[k][i]) / findUsualWidth(q)
-		}
-		square, logWidths := measureMarginal(factor, len(columns), known, apart)
-		logWidths += float64(len(known)) * math.Log(findUsualWidth(q))
-		logs[k] = math.Log(q.Weights[k]) + em.StudentLogPeak(degrees, len(known)) - logWidths - em.StudentLogDecay(square, degrees, len(known))
-	}
-	return highest - floats.LogSumExp(logs)
+	return highest - t.Floor.Given(state).LogMass()
 }
 
 // isSurelyBeyond reports whether a state [dim] lies beyond the inner ellipsoid, whatever its coordinates that are NaN are.
-func (m Model) isSurelyBeyond(state []float64) bool {
-	inner := m.inner()
-	var known []int
-	var apart []float64
-	for j, v := range state {
-		if !math.IsNaN(v) {
-			known, apart = append(known, j), append(apart, v-inner[j])
-		}
-	}
-	if known == nil {
-		return false
-	}
-	square, _ := measureMarginal(inner.Factor(len(state)), len(state), known, apart)
-	return math.Sqrt(square) > inner.Radius()
+func (t *Tails) isSurelyBeyond(state []float64) bool {
+	return math.Sqrt(t.ellipsoid().MeasureKnown(0, state)) > t.model.inner().Radius()
 }
 
-// measureMarginal returns the squared Mahalanobis length of a vector of the known coordinates, and half the log determinant of their
-// covariance. factor is a root of the covariance of all coordinates, [rank·rank] or its diagonal.
-func measureMarginal(factor []float64, rank int, known []int, vector []float64) (square, logWidths float64) {
-	if len(factor) == rank {
-		for at, i := range known {
-			square, logWidths = square+math.Pow(vector[at]/factor[i], 2), logWidths+math.Log(factor[i])
-		}
-		return square, logWidths
-	}
-	rows := mat.NewDense(len(known), rank, nil)
-	for at, i := range known {
-		rows.SetRow(at, factor[i*rank:][:rank])
-	}
-	var covariance mat.SymDense
-	covariance.SymOuterK(1, rows)
-	var root mat.Cholesky
-	if !root.Factorize(&covariance) {
-		return math.Inf(1), 0
-	}
-	var solved mat.VecDense
-	v := mat.NewVecDense(len(vector), vector)
-	_ = root.SolveVecTo(&solved, v) // It only reports columns in very different units.
-	return mat.Dot(v, &solved), root.LogDet() / 2
+// newEllipsoid returns a distribution with the centre and the shape of the inner ellipsoid.
+func (m Model) newEllipsoid() *students.Mixture {
+	dim := m.Network.Dim()
+	return students.New(students.Around(m.Ellipsoid[:dim], m.Ellipsoid.Factor(dim), degrees))
 }

@@ -11,6 +11,7 @@ package tails
 import (
 	"math"
 	"slices"
+	"sync"
 
 	. "github.com/gomlx/gomlx/core/graph"
 	"gonum.org/v1/gonum/floats"
@@ -61,13 +62,14 @@ type Tails struct {
 	Floor *students.Mixture
 	Level float64
 
-	model Model
+	model     Model
+	ellipsoid func() *students.Mixture
 }
 
 // Fit returns the tails of a model with the weights theta. They depend on nothing else, and are the same on every backend. An error says
 // that Go cannot evaluate the network.
 func Fit(m Model, theta []float64) (t *Tails, err error) {
-	t = &Tails{Shape: Floored, model: m}
+	t = &Tails{Shape: Floored, model: m, ellipsoid: sync.OnceValue(m.newEllipsoid)}
 	if m.Wall != nil {
 		switch isStructured, err := m.IsStructured(); {
 		case err != nil:

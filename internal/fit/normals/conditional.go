@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mathext"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -53,22 +54,13 @@ func NewMixture(q *models.NormalMixture) *Mixture {
 		for i := range m.dim {
 			m.triangles[k] = append(m.triangles[k], factor[i*m.dim:][:i+1]...)
 			for j := range i + 1 {
-				c[i*m.dim+j] = dot(factor[i*m.dim:][:j+1], factor[j*m.dim:])
+				c[i*m.dim+j] = dense.Dot(factor[i*m.dim:][:j+1], factor[j*m.dim:])
 				c[j*m.dim+i] = c[i*m.dim+j]
 			}
 		}
 		m.covariances = append(m.covariances, c)
 	}
 	return m
-}
-
-// dot rounds each product, so that all architectures give the same sum.
-func dot(a, b []float64) (sum float64) {
-	b = b[:len(a)]
-	for i, v := range a {
-		sum += float64(v * b[i])
-	}
-	return sum
 }
 
 // Given is a mixture within a box. One goroutine may use it.
@@ -149,7 +141,7 @@ func (g *Given) setPilots() {
 			continue
 		}
 		g.pilots[part] = g.path(part, g.known, nil, state)
-		g.squares[part] = widths[w] * widths[w] * dot(g.normals[:g.known], g.normals)
+		g.squares[part] = widths[w] * widths[w] * dense.Dot(g.normals[:g.known], g.normals)
 	}
 }
 
@@ -181,17 +173,7 @@ func (g *Given) factor(k int) []float64 {
 		}
 		return out
 	}
-	out := make([]float64, 0, g.dim*(g.dim+1)/2)
-	for i, row := range g.order {
-		own, covariance := len(out), g.covariances[k][row*g.dim:]
-		for j, column := range g.order[:i] {
-			other := out[j*(j+1)/2:]
-			out = append(out, (covariance[column]-dot(out[own:], other))/other[j])
-		}
-		// Rounding can take all of a variance that other columns nearly determine.
-		out = append(out, math.Sqrt(max(covariance[row]-dot(out[own:], out[own:]), 1e-14*covariance[row])))
-	}
-	return out
+	return dense.FactorInOrder(g.covariances[k], g.dim, g.order)
 }
 
 // shareParts sets the probabilities of the parts from the weight of one path through the middle of each interval. That weight is exact for
@@ -269,7 +251,7 @@ func (g *Given) path(part, n int, stream *rng.Stream, state []float64) float64 {
 			std = width * factor[i]
 		} else {
 			row := factor[i*(i+1)/2:]
-			centre, std = centre+float64(width*dot(g.normals[:i], row)), width*row[i]
+			centre, std = centre+float64(width*dense.Dot(g.normals[:i], row)), width*row[i]
 		}
 		lo, hi, t := g.box.Lo[j], g.box.Hi[j], 0.0
 		switch {

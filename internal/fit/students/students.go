@@ -48,6 +48,8 @@ type Mixture struct {
 	distances func() *dense.Mahalanobis
 	colourers func() []linearMap // the inverses of the whitenings
 	input     func() *fixed.Array
+
+	precisions func() [][]float64
 }
 
 // New returns the mixture with the parameters rounded to float32, since their other digits depend on the architecture.
@@ -66,6 +68,7 @@ func New(p Parameters) *Mixture {
 	}
 	q.centre, q.input = backend.Single(q.centre), sync.OnceValue(q.newInput)
 	q.distances, q.colourers = sync.OnceValue(q.prepareDistances), sync.OnceValue(q.prepareColourers)
+	q.precisions = sync.OnceValue(q.preparePrecisions)
 	return q
 }
 
