@@ -205,13 +205,14 @@ func (m *Model) Energy(ctx context.Context, rows [][]float64) (energy []float64,
 
 // LogProb returns the log density of each row in the units of the data, in nats; for a row with NaN, that of its known numbers. The error is
 // [ErrNoLogZ], with the reason, unless a reliable log Z was measured on these weights. A flow needs none, but complete rows. With more than 64
-// numbers in a row its results are estimates, whose errors [Model.FlowLogProb] gives.
+// numbers in a row its results are estimates, as are those of rows with NaN. [Model.FlowLogProb] gives their errors.
 func (m *Model) LogProb(ctx context.Context, rows [][]float64) (logP []float64, err error) {
 	return m.score(ctx, rows, query.ScoreRequest{LogProb: true}, func(s *query.Scores) []float64 { return s.LogProb })
 }
 
-// FlowLogProb is [Model.LogProb] for a flow, with the standard error of each row in nats, which is nil if the results are exact. label is the
-// name or the number of a class, for log p(x | label); with "" the labels have the shares that they have among the training rows.
+// FlowLogProb is [Model.LogProb] with the standard error of each row in nats, which is nil if the results are exact. Those of rows with NaN
+// are estimates too, under any model. label is the name or the number of a flow's class, for log p(x | label); with "" the labels have the
+// shares that they have among the training rows.
 func (m *Model) FlowLogProb(ctx context.Context, rows [][]float64, label string) (logP, stdErr []float64, err error) {
 	logP, err = m.score(ctx, rows, query.ScoreRequest{LogProb: true, Product: query.Product{Label: given(label)}}, func(s *query.Scores) []float64 {
 		stdErr = s.StdErr

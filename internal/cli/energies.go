@@ -50,9 +50,9 @@ For the default model of tables, --outliers adds outlier_score [n], by which --t
 -log of the share of the model's rows that are as unusual: as far from the others, or of a far higher energy. The energy alone
 also makes a row look unusual for not having a frequent value, such as 0.
 
-A row with empty cells or NaN gets the energy of its known cells, -log ∫ exp(-E) over the others, and their number in gaps; it
-has no score. --odd-cells adds odd_column, odd_value, odd_expected and odd_score: by how many nats the rest
-of the row makes that value less likely. --classes adds class, the likeliest one, and p_CLASS for each.
+A row with empty cells or NaN gets the energy of its known cells, -log ∫ exp(-E) over the others, their number in gaps, and
+its standard error in std_err; it has no score. --odd-cells adds odd_column, odd_value, odd_expected and odd_score: by how
+many nats the rest of the row makes that value less likely. --classes adds class, the likeliest one, and p_CLASS for each.
 
 The energy of a flow is -log p, by its divergence, and needs complete rows. With more than 64 numbers in a row it is an estimate,
 whose standard error is in std_err [n]. Labels have the shares of the training rows, unless --label names one.
@@ -403,7 +403,7 @@ func summarise(c advice.Caller, p *query.Scores, out string) *energySummary {
 	if p.LogProb != nil {
 		s.MeanLogProb = finite(logProb / float64(len(energies)))
 	}
-	if p.StdErr != nil {
+	if stdErr > 0 { // Beside rows with gaps, complete ones are exact.
 		s.MeanStdErr = finite(stdErr / float64(len(energies)))
 	}
 	d := (&datasets.Dataset{Dim: 1, Rows: energies}).Describe()

@@ -43,10 +43,10 @@ writes N completions of each row instead, with the columns row and draw; unlike 
 modes. Both add the columns ess and note. An npz file has x, filled (1 where a number was filled), ess and note, the words of
 filled categories, and on request lower, upper and draws [rows, N, …].
 
-The default model of tables, and rows with few missing values, are filled by importance sampling. Other rows get four ladders each, all
-in one batch, which takes seconds for each image. A row is named as not reliable if its effective sample size (ESS) is below
-30, if its own ladders had too few restarts to find other modes, or if its known cells are unlike any training row. If few rows
-have doubtful ladders, they first run again, with twice the ladders and scans. FILE is read as by ` + "`coordinator energies`" + `.`,
+Tables, plain energies with a mixture, and rows with few missing values are filled by importance sampling. Other rows, and those
+where it fails, get four ladders each, which takes seconds for an image. A row is named as not reliable if its effective sample
+size (ESS) is below 30, if its own ladders had too few restarts to find other modes, or if its known cells are unlike any
+training row. If few rows have doubtful ladders, they first run again, with twice the ladders and scans. FILE is read as by ` + "`coordinator energies`" + `.`,
 		Example: `  coordinator fill gaps.csv --run runs/houses --out filled.csv
   coordinator fill gaps.csv --run runs/houses --interval 0.9 --out filled.csv --page filled.html
   coordinator fill digits.npy --run runs/mnist --mask lower-half.npy --draws 6 --out filled.npz --figure filled.png

@@ -52,7 +52,19 @@ func (m *Model) Ask(name string, l engine.Learner) (*ask.Model, error) {
 		out.Box = &box
 	}
 	m.recipe().describe(out, ladder)
+	describeLarge(m, out)
 	return out, nil
+}
+
+// describeLarge gives a plain energy its large mixture, unless that describes only the coordinates of a subspace.
+func describeLarge(m *Model, to *ask.Model) {
+	if m.Mixture != nil || m.domain.Constraints() > 0 {
+		return
+	}
+	to.Large = m.studentMixtures().largeMixture()
+	if beta := BetaOf(m); to.Large != nil && beta != nil && *beta < 1 {
+		to.Blend = &ask.Blend{Network: withoutBlend(m.chains.Spec).Energy(), Beta: *beta}
+	}
 }
 
 // labelled returns the training rows with their classes, and reads them if the model was built without.

@@ -36,6 +36,7 @@ type Run struct {
 	Notes   []string // notes about the run's data and about OpenOptions.Params, one line each
 
 	points *engine.Programs // compiled programs for energies at points, if the run stays open; nil: each call compiles its own
+	gaps   *engine.Programs // the same for the network in questions about gaps
 	kept   bool
 	params string // OpenOptions.Params
 }
@@ -47,11 +48,20 @@ func (r *Run) weights() StoredWeights { return StoredWeights{Step: r.Trainer.Ste
 // programs. free closes the run.
 func (r *Run) Keep() (kept *Run, free func() error) {
 	same := *r
-	same.points, same.kept = &engine.Programs{}, true
+	same.points, same.gaps, same.kept = &engine.Programs{}, &engine.Programs{}, true
 	return &same, func() error {
 		same.points.Close()
+		same.gaps.Close()
 		return r.Close()
 	}
+}
+
+// GapPrograms returns those of the network in questions about gaps; nil unless the run stays open, and has its own energy.
+func (r *Run) GapPrograms() *engine.Programs {
+	if model.SwitchesBlend(r.Parts) {
+		return nil
+	}
+	return r.gaps
 }
 
 // OpenOptions are the options of OpenRun.

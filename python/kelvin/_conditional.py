@@ -103,8 +103,8 @@ def _samples(x: np.ndarray, found: dict[str, Any]) -> ConditionalSamples:
 
 class LogProb(np.ndarray):
     """An array [n] of log p(y | x), with log_z [n] of each row's context and its error log_z_error [n]. unreliable has the rows whose
-    value is not reliable, by their position, with the reason. std_err [n] is the error of a flow's estimates, also without contexts.
-    Selections and results of arithmetic are plain arrays."""
+    value is not reliable, by their position, with the reason. std_err [n] is the error of a flow's estimates and of rows with NaN, also
+    without contexts. Selections and results of arithmetic are plain arrays."""
 
     std_err: np.ndarray | None = None
     log_z: np.ndarray | None = None

@@ -483,7 +483,8 @@ class Run:
     def log_prob(
         self, x: Any, *, context: Any = None, label: int | str | None = None, scans: int | None = None, seed: int | None = None
     ) -> np.ndarray:
-        """log p(x) of rows x [n, ...], in nats and in the units of the data; for a row with NaN, that of its known values.
+        """log p(x) of rows x [n, ...], in nats and in the units of the data; for a row with NaN, that of its known values. That is an
+        estimate, so the result is then a LogProb, whose std_err has the standard error of each row, without that of log Z.
 
         It is refused, with the reason "no_log_z", unless a reliable log Z was measured on the run's weights; `evaluate` measures it again.
         On the path noise and with a scale mixture, p is the density of rows with the noise evaluation["nll_noise"].

@@ -44,7 +44,7 @@ type Scores struct {
 	Missing   []int32   // [n] number of missing cells; nil if all rows are complete
 	LogProb   []float64 // [n] in nats, in the units of the data
 	LogZDoubt *Error    // why the level of LogProb is not reliable; nil if it is
-	StdErr    []float64 // [n] of Energy and LogProb, in nats, if they are estimates, as for a flow of wide rows
+	StdErr    []float64 // [n] of Energy and LogProb, in nats, if some are estimates: with missing values, or for a flow of wide rows
 	OddCells  []OddCell
 	Classes   *Classes
 	Integrals *Integrals // of each point's context, with the LogProb of a conditional model
@@ -219,19 +219,22 @@ func (m *Model) integrateEnergies(ctx context.Context, points *datasets.Dataset,
 	if err != nil {
 		return err
 	}
-	energies, doubts, err := d.Energies(ctx, stats.Pick(rows, indices), sampling.Seed)
+	found, err := d.Energies(ctx, stats.Pick(rows, indices), sampling.Seed)
 	if err != nil {
 		return err
 	}
 	missing := make([]int32, len(rows))
+	stdErr := make([]float64, len(rows))
 	for k, i := range indices {
-		if s.Energy[i] = energies[k]; first.Tails != nil {
-			s.Energy[i] = min(energies[k], first.IntegrateFloor(rows[i]))
+		if s.Energy[i], stdErr[i] = found.Energy[k], found.StdErr[k]; first.Tails != nil {
+			if floor := first.IntegrateFloor(rows[i]); floor < s.Energy[i] {
+				s.Energy[i], stdErr[i] = floor, 0
+			}
 		}
-		if doubts[k] == "" {
+		if found.Doubts[k] == "" {
 			delete(s.Unfit, i)
 		} else {
-			s.Unfit[i] += ": " + doubts[k]
+			s.Unfit[i] += ": " + found.Doubts[k]
 		}
 		for _, v := range rows[i] {
 			if math.IsNaN(v) {
@@ -239,6 +242,9 @@ func (m *Model) integrateEnergies(ctx context.Context, points *datasets.Dataset,
 				s.Missing = missing
 			}
 		}
+	}
+	if s.Missing != nil {
+		s.StdErr = stdErr
 	}
 	return nil
 }

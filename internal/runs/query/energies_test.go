@@ -85,6 +85,10 @@ func TestMissingValuesAreIntegratedOut(t *testing.T) {
 	if !slices.Equal(s.Missing, slices.Repeat([]int32{1, 0, 1}, copies)) || len(s.Unfit) > 0 {
 		t.Errorf("missing cells %v and rows without an energy %v, want 1, 0, 1 and none", s.Missing, s.Unfit)
 	}
+	for row := range 3 { // The complete row has neither a spread nor an error.
+		spread := meanAndStd(s.Energy, 3, row)[1]
+		wantNear(t, "stated error", meanAndStd(s.StdErr, 3, row)[:1], spread/2+1e-9, spread)
+	}
 }
 
 func TestAnUnreadableRowLeavesTheOthersInPlace(t *testing.T) {

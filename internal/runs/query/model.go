@@ -90,6 +90,7 @@ func (m *Model) Density() (*ask.Model, error) {
 	if err != nil {
 		return nil, invalid(NoDensity, "", "%v", err)
 	}
+	density.Programs = m.run.GapPrograms()
 	if logZ, doubt := m.stateLogZ(); doubt == nil {
 		density.LogZ = &logZ
 	}

@@ -74,7 +74,7 @@ func (p *Product) Fill(ctx context.Context, rows [][]float64, o FillOptions) (*F
 		if slices.ContainsFunc(row, math.IsNaN) {
 			asked = append(asked, i)
 		} else if row != nil {
-			out.summarise(p, i, [][]float64{row}, []float64{1}, o)
+			out.summarise(p, i, newCompletions(row, 1), []float64{1}, o)
 		}
 	}
 	if len(asked) == 0 {
@@ -93,7 +93,11 @@ func (p *Product) Fill(ctx context.Context, rows [][]float64, o FillOptions) (*F
 		return !p.proposes(rows[i])
 	})
 	e := effort{first: max(400, 4*o.Draws), ess: float64(max(100, 2*o.Draws)), seed: o.Seed, moderate: true, clean: true}
-	if p.lead().Mixture == nil { // a Gaussian needs more draws to find a narrow mode
+	switch {
+	case p.hasProposal():
+		e.first, e.firstOfFew = max(512, e.first), 1280
+		e.ess, e.annealedESS = max(200, e.ess), float64(max(100, o.Draws))
+	case p.lead().Mixture == nil: // a Gaussian needs more draws to find a narrow mode
 		e.first *= 4
 	}
 	e.maxDraws = max(4*e.first, 25_600)
@@ -126,12 +130,9 @@ func (f *Filled) add(p *Product, i int, row []float64, w *weighted, o FillOption
 		f.Doubts[i] = p.first.cells[j].Name + " has a value that no training row has"
 	}
 	dim := p.lead().Data.Dim
-	drawn, shares := [][]float64{row}, []float64{1}
+	drawn, shares := newCompletions(row, 1), []float64{1}
 	if w.ess > 0 {
-		drawn, shares = nil, w.shares(dim)
-		for z := range slices.Chunk(w.states, dim) {
-			drawn = append(drawn, p.rowOf(z, row))
-		}
+		drawn, shares = p.complete(w.states, row), w.shares(dim)
 		p.withoutEmpty(row, drawn, shares)
 	}
 	f.summarise(p, i, drawn, shares, o)
@@ -148,15 +149,15 @@ func (p *Product) unseen(row []float64) int {
 }
 
 // withoutEmpty takes the weight from draws that fill a gap with the empty word, which some trainings took for a category.
-func (p *Product) withoutEmpty(row []float64, drawn [][]float64, shares []float64) {
+func (p *Product) withoutEmpty(row []float64, drawn completions, shares []float64) {
 	for j, c := range p.first.cells {
 		empty := slices.Index(c.Values, "")
 		if empty < 0 || !math.IsNaN(row[j]) {
 			continue
 		}
 		left := slices.Clone(shares)
-		for k, one := range drawn {
-			if one[j] == float64(empty) {
+		for k, v := range drawn.columns[j] {
+			if v == float64(empty) {
 				left[k] = 0
 			}
 		}
@@ -167,19 +168,17 @@ func (p *Product) withoutEmpty(row []float64, drawn [][]float64, shares []float6
 }
 
 // summarise sets the results of row i from completions with weights of sum 1.
-func (f *Filled) summarise(p *Product, i int, drawn [][]float64, shares []float64, o FillOptions) {
+func (f *Filled) summarise(p *Product, i int, drawn completions, shares []float64, o FillOptions) {
 	row := slices.Clone(f.Rows[i])
-	lower, upper, column := slices.Clone(row), slices.Clone(row), make([]float64, len(drawn))
+	lower, upper, column := slices.Clone(row), slices.Clone(row), make([]float64, len(shares))
 	for j, c := range p.first.cells {
 		if c.Values != nil {
 			lower[j], upper[j] = 1, 1
 		}
-		if !math.IsNaN(row[j]) || math.IsNaN(drawn[0][j]) {
+		if !math.IsNaN(row[j]) || math.IsNaN(drawn.columns[j][0]) {
 			continue
 		}
-		for k, one := range drawn {
-			column[k] = one[j]
-		}
+		copy(column, drawn.columns[j])
 		if c.Values != nil {
 			probabilities := make([]float64, len(c.Values))
 			for k, v := range column {
@@ -224,7 +223,7 @@ func (f *Filled) summarise(p *Product, i int, drawn [][]float64, shares []float6
 	f.Draws[i] = nil
 	stream := rng.New(o.Seed, rng.Sample, uint64(i), choiceStream)
 	for _, k := range importance.Resample(stream, shares, o.Draws) {
-		f.Draws[i] = append(f.Draws[i], p.emptied(withRare(p.first.cells, drawn[k], stream), given))
+		f.Draws[i] = append(f.Draws[i], p.emptied(withRare(p.first.cells, drawn.row(k), stream), given))
 	}
 }
 

@@ -18,8 +18,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// This file answers by importance sampling. The proposal is the leading model's base or reference mixture given the known cells, or a wide
-// Gaussian for a few real gaps, or independent sites. Few discrete gaps are enumerated.
+// This file answers by importance sampling. The proposal is the leading model's base mixture given the known cells, or a wide Gaussian for
+// a few real gaps, or independent sites. Few discrete gaps are enumerated. A plain energy with a mixture of its rows has gaps.go.
 
 const (
 	maxGaussianGaps = 3       // real gaps of a row that a Gaussian may propose: in more dimensions it would miss narrow modes
@@ -52,6 +52,8 @@ type weighted struct {
 type effort struct {
 	first, maxDraws int
 	ess             float64
+	firstOfFew      int     // replaces first for a row with fewer than manyGaps under a proposal, whose draws are cheap; 0 does not
+	annealedESS     float64 // that annealed chains should have, where a row can get them; 0 for no chains
 	seed            uint64
 	moderate        bool    // see [normals.Given.Moderate]
 	clean           bool    // under a model of images with noise: known cells and draws have none
@@ -62,18 +64,13 @@ type effort struct {
 func (p *Product) proposes(row []float64) bool {
 	gaps := floats.Count(math.IsNaN, row)
 	switch lead := p.lead(); {
-	case gaps == 0 || lead.Mixture != nil || p.hasReference():
+	case gaps == 0 || lead.Mixture != nil || p.hasProposal():
 		return true
 	case lead.discrete():
 		return gaps <= maxDrawnSites
 	default:
 		return gaps <= maxGaussianGaps && p.spread != nil && lead.Ladder == nil && lead.Domain.Constraints() == 0
 	}
-}
-
-// hasReference reports whether the reference of a model is near the product. Other factors may move its mass to where no row lies.
-func (p *Product) hasReference() bool {
-	return p.lead().Reference != nil && len(p.terms) == 1 && p.lead().weight == 1
 }
 
 // gaussian returns the proposal of a model without a mixture. Its tails are heavy, since conditionals may lie far from the mean.
@@ -89,8 +86,13 @@ func (p *Product) gaussian() *models.NormalMixture {
 func (p *Product) weigh(ctx context.Context, rows [][]float64, asked []int, e effort, done func(i int, w *weighted)) error {
 	if lead := p.lead(); lead.Mixture != nil && p.mixture == nil {
 		p.mixture = normals.NewMixture(lead.Mixture)
-	} else if p.hasReference() && p.mixture == nil {
-		p.mixture = normals.NewMixture(lead.Reference)
+	}
+	if p.hasProposal() {
+		hasGaps := func(i int) bool { return slices.ContainsFunc(rows[i], math.IsNaN) }
+		if err := p.weighGaps(ctx, rows, slices.DeleteFunc(slices.Clone(asked), func(i int) bool { return !hasGaps(i) }), e, done); err != nil {
+			return err
+		}
+		asked = slices.DeleteFunc(slices.Clone(asked), hasGaps)
 	}
 	limits := importance.Effort{MinDraws: e.first, MaxDraws: e.maxDraws, ESS: e.ess}
 	stages, waiting := []importance.Stage{limits.Start()}, map[importance.Stage][]int{limits.Start(): asked}
@@ -167,6 +169,12 @@ func (p *Product) aboveProposal(ctx context.Context, z []float64, stream *rng.St
 	if err != nil {
 		return nil, err
 	}
+	return energy, p.addOthers(ctx, energy, z, stream)
+}
+
+// addOthers adds to the leading model's energies of states [n·dim] those of the other factors and of the label, and its bounds.
+func (p *Product) addOthers(ctx context.Context, energy, z []float64, stream *rng.Stream) error {
+	lead := p.lead()
 	more, err := p.others(ctx, z, stream)
 	if more != nil {
 		floats.Add(energy, more)
@@ -183,7 +191,7 @@ func (p *Product) aboveProposal(ctx context.Context, z []float64, stream *rng.St
 			energy[i] = math.Inf(1)
 		}
 	}
-	return energy, err
+	return err
 }
 
 // propose returns about n draws for a row of the leading model. Their weights and their mass still lack the energies.
@@ -221,13 +229,7 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 		}
 		return w
 	}
-	for j := 0; j < len(x) && lead.Labelled != nil; j++ {
-		w.remote = w.remote || box.Lo[j] == box.Hi[j] && math.Abs(box.Lo[j]-lead.Spread.Mean[j]) > farOut*lead.Spread.Std[j]
-	}
-	if p.hasReference() && n > 1 {
-		p.proposeFromReference(w, box, stream)
-		return w
-	}
+	w.remote = lead.isRemote(box)
 	q := p.gaussian()
 	normals.NewMixture(q).Given(box).Draw(stream, w.states, w.logWeights)
 	for i := range w.logWeights {
@@ -236,22 +238,14 @@ func (p *Product) propose(row []float64, n int, e effort, stream *rng.Stream) *w
 	return w
 }
 
-// proposeFromReference fills w with draws of the gaps of a box without intervals. Half are from the wide Gaussian, since known cells can take
-// all weight from the defensive components of the reference. The weights are those of the mixture of both proposals.
-func (p *Product) proposeFromReference(w *weighted, box normals.Box, stream *rng.Stream) {
-	n := len(w.logWeights)
-	dim := len(box.Lo)
-	half := n / 2
-	gaussian := p.gaussian()
-	p.mixture.Given(box).Draw(stream, w.states[:half*dim], w.logWeights[:half])
-	normals.NewMixture(gaussian).Given(box).Draw(stream, w.states[half*dim:], w.logWeights[half:])
-	// The weights of each half are its density of the known cells.
-	ofReference := math.Log(float64(half)/float64(n)) - importance.LogMean(w.logWeights[:half])
-	ofGaussian := math.Log(float64(n-half)/float64(n)) - importance.LogMean(w.logWeights[half:])
-	for i := range w.logWeights {
-		state := w.states[i*dim:][:dim]
-		w.logWeights[i] = -floats.LogSumExp([]float64{ofReference + p.lead().Reference.LogProb(state), ofGaussian + gaussian.LogProb(state)})
+// isRemote reports whether a known value of a box is farOut for a trained model.
+func (m *Model) isRemote(box normals.Box) bool {
+	for j := 0; j < len(box.Lo) && m.Labelled != nil; j++ {
+		if box.Lo[j] == box.Hi[j] && math.Abs(box.Lo[j]-m.Spread.Mean[j]) > farOut*m.Spread.Std[j] {
+			return true
+		}
 	}
+	return false
 }
 
 // maxModeratedWidth returns the last argument of [normals.Given.Moderate]. Earlier models keep their answers.

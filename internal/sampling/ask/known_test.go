@@ -251,9 +251,9 @@ func TestFillAgreesWithQuadrature(t *testing.T) {
 					t.Errorf("row %d: mean %.3f and share %.3f with ESS %.0f, %.3f in the interval; want %.3f, %.3f and 0.9", i, f.Rows[i][j], above, f.ESS[i], inside, want.mean, want.share)
 				}
 			}
-			energy, _, err := p.Energies(t.Context(), [][]float64{rows[0], rows[4]}, 1)
-			if want := []float64{-integrate(tc.p, -0.3).logZ, -tc.p(0.1, 4)}; err != nil || math.Abs(energy[0]-want[0]) > 0.3 || math.Abs(energy[1]-want[1]) > 1e-4 {
-				t.Errorf("energies %.4f, %v; want %.4f, the first within three errors of 100 effective draws", energy, err, want)
+			energy := must(p.Energies(t.Context(), [][]float64{rows[0], rows[4]}, 1)).Energy
+			if want := []float64{-integrate(tc.p, -0.3).logZ, -tc.p(0.1, 4)}; math.Abs(energy[0]-want[0]) > 0.3 || math.Abs(energy[1]-want[1]) > 1e-4 {
+				t.Errorf("energies %.4f; want %.4f, the first within three errors of 100 effective draws", energy, want)
 			}
 		})
 	}

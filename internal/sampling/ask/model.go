@@ -7,7 +7,7 @@
 //	samples, err := p.Sample(ctx, given, ask.SampleOptions{Samples: 1000})
 //
 // Every question is about one distribution: a weighted sum of energies with some coordinates fixed. A label is one more term of the sum,
-// −log p(label | x). Where the first model has a good proposal, such as the mixture of a table's model, the answer comes from importance
+// −log p(label | x). Where the first model has a good proposal, such as its mixture given the known cells, the answer comes from importance
 // sampling. Where it has none, or the weights are too uneven, it comes from the ladders of package sampling.
 //
 // A row has one number for each [Cell]: a number in the units of the data, or the index of a value. NaN is a gap.
@@ -27,6 +27,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
+	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -59,8 +60,13 @@ type Model struct {
 	MixtureRows int
 	Levels      *models.NoiseLevels // of the states, if Mixture is a scale mixture
 
-	// Reference is the mixture from which the ladder of a plain energy starts, and which proposes the values of gaps; nil for none.
+	// Large is the large mixture of a plain energy, which proposes the values of gaps. If it is nil, the Reference of its ladder does, unless
+	// that is nil too. Both describe all coordinates.
+	Large     *students.Mixture
 	Reference *models.NormalMixture
+	Blend     *Blend // nil unless Energy is a blend with Large
+	// Programs keeps those of the network for the next question about gaps; nil compiles them for each product.
+	Programs *engine.Programs
 
 	Spread *models.Gaussian      // fitted to the real states of the training; nil for an imported model
 	Sites  *models.Sites         // fitted to discrete ones
@@ -70,6 +76,12 @@ type Model struct {
 	Labelled func() (*Labelled, error)
 }
 
+// Blend has the parts of the energy E = Beta·Network − (1 − Beta)·log Large.
+type Blend struct {
+	Network models.Energy
+	Beta    float64
+}
+
 // WithTails returns the model with its delivered energy.
 func (m *Model) WithTails() *Model {
 	if m.Tails == nil {
@@ -77,7 +89,7 @@ func (m *Model) WithTails() *Model {
 	}
 	out := *m
 	out.Energy, out.Tails = m.Tails.Energy(), nil
-	out.Reference, out.Mixture = cmp.Or(m.Mixture, m.Reference), nil
+	out.Mixture, out.Blend, out.Programs = nil, nil, nil
 	return &out
 }
 
@@ -295,25 +307,34 @@ func (f rowForm) state(z, x, noise []float64) (logJacobian float64) {
 
 // record returns the row that the file would have for a state.
 func (f rowForm) record(z []float64) []float64 {
-	x := make([]float64, len(z))
 	if f.Transform != nil {
+		x := make([]float64, len(z))
 		f.Transform.Record(x, z)
 		return f.compact(x, nil)
 	}
-	for j, v := range z {
-		if x[j] = f.value(j, v); f.Whole != nil && f.Whole[j] {
-			x[j] = math.Round(x[j])
-		}
-	}
 	row := make([]float64, len(f.cells))
 	for i, c := range f.cells {
-		if own := x[c.At : c.At+c.Width]; c.Values == nil || f.isBit(c) {
-			row[i] = own[0]
-		} else {
-			row[i] = float64(slices.Index(own, slices.Max(own)))
-		}
+		row[i] = f.recordCell(c, z)
 	}
 	return row
+}
+
+// recordCell is record for one cell of a model without a transform.
+func (f rowForm) recordCell(c Cell, z []float64) float64 {
+	best, top := 0, math.Inf(-1)
+	for j := c.At; j < c.At+c.Width; j++ {
+		x := f.value(j, z[j])
+		if f.Whole != nil && f.Whole[j] {
+			x = math.Round(x)
+		}
+		if c.Values == nil || f.isBit(c) {
+			return x
+		}
+		if x > top {
+			best, top = j-c.At, x
+		}
+	}
+	return float64(best)
 }
 
 // Rows returns the rows of numbers x [n·width] as a data set has them: with an indicator for each value of a category or a site, or with

@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/scales"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
+	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -36,6 +38,9 @@ type Product struct {
 	mixture *normals.Mixture            // the proposal for real states; made when it is needed
 	gaps    atomic.Pointer[scales.Gaps] // the same for a scale mixture, with the gaps of the latest row
 	spread  *models.Gaussian            // of the real states of the product, or of the leading model; nil until it is known
+
+	proposal func() *students.Mixture // see [Model.newProposal]
+	atDevice sync.Mutex               // is held by the row that uses the programs
 
 	// For denoising: the product without known cells, and its programs.
 	whole       *conditioned
@@ -78,7 +83,7 @@ func NewProduct(b *backend.Backend, factors ...Factor) (*Product, error) {
 	if lead.weight < 0 && !lead.discrete() {
 		return nil, fmt.Errorf("%s: the weight is %g and no model has a positive one, so the product cannot be normalised: want at least one", lead.Name, lead.weight)
 	}
-	p.spread = lead.Spread
+	p.spread, p.proposal = lead.Spread, sync.OnceValue(lead.newProposal)
 	for _, t := range p.terms {
 		t.from = make([]int, t.Data.Dim)
 		for i, c := range t.cells {
@@ -259,6 +264,64 @@ func (p *Product) rowOf(z, given []float64) []float64 {
 	return out
 }
 
+// completions are versions of a row with values in its gaps.
+type completions struct {
+	given   []float64
+	columns [][]float64 // [cells][n]; nil for a known cell
+}
+
+// row returns completion k.
+func (c completions) row(k int) []float64 {
+	row := slices.Clone(c.given)
+	for j, column := range c.columns {
+		if column != nil {
+			row[j] = column[k]
+		}
+	}
+	return row
+}
+
+// rows returns all completions of a row with gaps.
+func (c completions) rows() (rows [][]float64) {
+	for k := range c.columns[slices.IndexFunc(c.given, math.IsNaN)] {
+		rows = append(rows, c.row(k))
+	}
+	return rows
+}
+
+// newCompletions returns n copies of a row, which keep its gaps.
+func newCompletions(given []float64, n int) completions {
+	c := completions{given, make([][]float64, len(given))}
+	for j, v := range given {
+		if math.IsNaN(v) {
+			c.columns[j] = slices.Repeat([]float64{v}, n)
+		}
+	}
+	return c
+}
+
+// complete returns [Product.rowOf] of states [n·dim].
+func (p *Product) complete(states, given []float64) completions {
+	lead, dim := p.lead(), p.lead().Data.Dim
+	c := newCompletions(given, len(states)/dim)
+	for k := range len(states) / dim {
+		var cells []float64
+		if lead.Transform != nil {
+			cells = p.cellsOf(states[k*dim:][:dim], given)
+		}
+		for i, at := range lead.cellOf {
+			switch {
+			case c.columns[at] == nil:
+			case cells != nil:
+				c.columns[at][k] = cells[i]
+			default:
+				c.columns[at][k] = lead.recordCell(lead.cells[i], states[k*dim:])
+			}
+		}
+	}
+	return c
+}
+
 // energies returns E of states z [n·dim] of a factor.
 func (p *Product) energies(ctx context.Context, t *term, z []float64) ([]float64, error) {
 	e, _, err := engine.AtPointsAgain(ctx, p.backend, &t.programs, t.Energy, t.Weights, z, false)
@@ -339,10 +402,17 @@ func (t *term) statesOf(x []float64, stream *rng.Stream) (z, jacobians []float64
 	return z, jacobians
 }
 
-// Energies returns the energy of rows, [n]: Σ wᵢEᵢ, each as `coordinator energies` gives it. For a row with gaps that is −log ∫ exp(−E)
-// over them. doubts has the reason for each row whose energy could not be measured and is NaN.
-func (p *Product) Energies(ctx context.Context, rows [][]float64, seed uint64) (energy []float64, doubts map[int]string, err error) {
-	energy, doubts = make([]float64, len(rows)), map[int]string{}
+// Energies are those of n rows, in nats.
+type Energies struct {
+	Energy []float64      // [n]; NaN for a row with a doubt
+	StdErr []float64      // [n]; 0 for an exact energy, NaN for a row with a doubt
+	Doubts map[int]string // why the energy of a row could not be measured, by its index
+}
+
+// Energies returns the energy of rows: Σ wᵢEᵢ, each as `coordinator energies` gives it. For a row with gaps that is −log ∫ exp(−E) over them.
+func (p *Product) Energies(ctx context.Context, rows [][]float64, seed uint64) (*Energies, error) {
+	nans := slices.Repeat([]float64{math.NaN()}, len(rows))
+	out := &Energies{Energy: nans, StdErr: slices.Clone(nans), Doubts: map[int]string{}}
 	constant := 0.0 // the energy of a scaled model is that of its states
 	for _, t := range p.terms {
 		for j := 0; j < len(t.Data.Scale) && t.Transform == nil; j++ {
@@ -351,7 +421,7 @@ func (p *Product) Energies(ctx context.Context, rows [][]float64, seed uint64) (
 	}
 	if slices.ContainsFunc(rows, func(row []float64) bool { return slices.ContainsFunc(row, math.IsNaN) }) {
 		if err := p.findSpread(ctx, seed); err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 	}
 	var asked []int
@@ -359,13 +429,21 @@ func (p *Product) Energies(ctx context.Context, rows [][]float64, seed uint64) (
 		if p.proposes(row) {
 			asked = append(asked, i)
 		} else {
-			energy[i], doubts[i] = math.NaN(), "its missing values need a ladder: `coordinator sample --given` measures the likelihood of one row"
+			out.Doubts[i] = "its missing values need a ladder: `coordinator sample --given` measures the likelihood of one row"
 		}
 	}
-	err = p.weigh(ctx, rows, asked, effort{first: 256, maxDraws: 1 << 14, ess: 100, seed: seed}, func(i int, w *weighted) {
-		if energy[i] = constant - w.logMass; w.doubt != "" {
-			energy[i], doubts[i] = math.NaN(), w.doubt
+	e := effort{first: 256, maxDraws: 1 << 14, ess: 100, seed: seed}
+	if p.hasProposal() { // Its draws are cheap.
+		e.first, e.ess, e.annealedESS = 512, 300, 100
+	}
+	return out, p.weigh(ctx, rows, asked, e, func(i int, w *weighted) {
+		switch {
+		case w.doubt != "":
+			out.Doubts[i] = w.doubt
+		case math.IsInf(w.ess, 1):
+			out.Energy[i], out.StdErr[i] = constant-w.logMass, 0
+		default:
+			out.Energy[i], out.StdErr[i] = constant-w.logMass, w.logMassErr
 		}
 	})
-	return energy, doubts, err
 }

@@ -59,7 +59,7 @@ func (p *Product) ruleFactor(t *term, z []float64) float64 {
 
 // keepRules returns the summary of the completions of a row with its derived cells computed. If it then breaks a rule that the completions
 // keep, as the means of two amounts that exclude each other do, it returns the completion that is nearest to it.
-func (p *Product) keepRules(summary, given []float64, drawn [][]float64, shares []float64) []float64 {
+func (p *Product) keepRules(summary, given []float64, drawn completions, shares []float64) []float64 {
 	lead := p.lead()
 	set := lead.rules()
 	if set == nil || slices.ContainsFunc(summary, math.IsNaN) {
@@ -73,8 +73,8 @@ func (p *Product) keepRules(summary, given []float64, drawn [][]float64, shares 
 		return summary
 	}
 	nearest, minDistance := summary, math.Inf(1)
-	for k, row := range drawn {
-		distance := 0.0
+	for k := range shares {
+		row, distance := drawn.row(k), 0.0
 		for i, at := range lead.cellOf {
 			if d := row[at] - summary[at]; set.Columns[i].Values == nil {
 				distance += math.Abs(d) / set.Columns[i].Std
