@@ -75,7 +75,7 @@ const (
 	exactCutoff, sparseCutoff = 40, 7
 	refresh                   = 4
 	// A shortlist serves so many E steps, and reaches further than their cutoff by shortlistReach·√Dim nats, as the spread of distances grows.
-	shortlistSteps, shortlistReach = 8, 1.5
+	shortlistSteps, shortlistReach = 8, 3
 )
 
 // Improved continues EM from the responsibilities of m, which must be for as many rows. The rows themselves may have changed.

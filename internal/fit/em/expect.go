@@ -60,9 +60,7 @@ func (m *Mixture) expectAll(rows dense.Rows, earlier []dense.Shares, sparse bool
 		cutoff = sparseCutoff
 	}
 	e := m.newExpectation(rows, earlier)
-	if m.Device != nil && !m.Diagonal && len(m.Weights) > fewComponents {
-		e.onDevice = m.Device(rows, m.Means, m.inverse)
-	}
+	e.askDevice()
 	m.shortlist, m.age = nil, 0
 	if m.students == nil || len(m.Weights) <= 2*refresh {
 		e.weigh(cutoff, func(part int) dense.Measured { return e.measure(part, e.screen(part, cutoff)) })
@@ -77,16 +75,44 @@ func (m *Mixture) expectAll(rows dense.Rows, earlier []dense.Shares, sparse bool
 	})
 }
 
-// expectAmong is a sparse [Mixture.expectAll] without a screen, for the mixture that an M step has made of an earlier one.
+// expectAmong is a sparse [Mixture.expectAll] among the shortlist or else the shares of the earlier mixture, of which an M step has made m.
 func (m *Mixture) expectAmong(rows dense.Rows, earlier *Mixture) {
 	m.shortlist, m.age = earlier.shortlist, earlier.age+1
 	e := m.newExpectation(rows, earlier.shares)
+	if m.shortlist != nil {
+		e.askDevice()
+	}
 	e.weigh(sparseCutoff, func(part int) dense.Measured {
-		if m.shortlist != nil {
+		switch {
+		case m.shortlist == nil:
+			return e.measure(part, earlier.shares[part].Pairs)
+		case e.onDevice == nil:
 			return e.measure(part, m.shortlist[part])
 		}
-		return e.measure(part, earlier.shares[part].Pairs)
+		e.hideUnlisted(part) // Only a device screens all pairs faster than the host measures the listed ones.
+		return e.measure(part, e.screen(part, sparseCutoff))
 	})
+}
+
+// askDevice sets onDevice.
+func (e *expectation) askDevice() {
+	if e.Device != nil && !e.Diagonal && len(e.Weights) > fewComponents {
+		e.onDevice = e.Device(e.rows, e.Means, e.inverse)
+	}
+}
+
+// hideUnlisted gives the pairs of a part that are not on the shortlist an infinite distance.
+func (e *expectation) hideUnlisted(part int) {
+	k, listed := len(e.Weights), e.shortlist[part]
+	squares := e.onDevice[part*partRows*k : min(len(e.onDevice), (part+1)*partRows*k)]
+	kept := slices.Repeat([]float32{float32(math.Inf(1))}, len(squares))
+	for c := range k {
+		for at, to := listed.Range(c); at < to; at++ {
+			i := int(listed.Rows[at])*k + c
+			kept[i] = squares[i]
+		}
+	}
+	copy(squares, kept)
 }
 
 // weigh sets the responsibilities, the likelihood and the sums of the mixture. measure returns the pairs of a part that may count.
