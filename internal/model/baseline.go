@@ -11,10 +11,12 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
 	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -28,8 +30,8 @@ const (
 
 // studentState has the two.
 type studentState struct {
-	base  *students.Mixture        // nil for other bases
-	large func() *students.Mixture // see [studentMixtures.largeMixture]
+	base  *students.Mixture                 // nil for other bases
+	large func(em.Device) *students.Mixture // see [studentMixtures.largeMixture]; the device may be nil
 }
 
 // studentMixtures fits them to the training rows of a model.
@@ -47,16 +49,31 @@ func HasStudentBase(m *Model) bool { return m.students.base != nil }
 func (st studentMixtures) setLarge() {
 	m := st.model
 	if m.facts != nil {
-		st.large = func() *students.Mixture { return m.facts.large }
+		st.large = func(em.Device) *students.Mixture { return m.facts.large }
 		return
 	}
-	st.large = sync.OnceValue(func() *students.Mixture {
-		if cmp.Or(m.Data.Validation, m.Test).N() == 0 || WhyNoBlend(m) != "" {
-			return nil
-		}
-		large, _ := st.fitLarge(m.Config.Loss.DataNoise) // The fit of the reference has reported the faults of the rows.
+	var once sync.Once
+	var large *students.Mixture
+	st.large = func(device em.Device) *students.Mixture {
+		once.Do(func() {
+			if cmp.Or(m.Data.Validation, m.Test).N() > 0 && WhyNoBlend(m) == "" {
+				large, _ = st.fitLarge(m.Config.Loss.DataNoise, device) // The fit of the reference has reported the faults of the rows.
+			}
+		})
 		return large
-	})
+	}
+}
+
+// FitOnDevice fits the large mixture of a new model now, if the backend does that faster than the host would at its first use. The mixture is
+// the same.
+func FitOnDevice(m *Model, b *backend.Backend) {
+	rank := m.Data.Dim - m.coordinates.Constraints()
+	if m.students.large == nil || !students.IsWorthScreening(b, rank) {
+		return
+	}
+	screen := students.NewScreen(b, rank)
+	defer screen.Close()
+	m.students.large(screen.Squares)
 }
 
 // largeMixture returns that of the blend; nil for a model that cannot have one, and for one of an earlier version.
@@ -64,7 +81,7 @@ func (st studentMixtures) largeMixture() *students.Mixture {
 	if st.large == nil {
 		return nil
 	}
-	return st.large()
+	return st.large(nil)
 }
 
 // hasLargeBaseline reports whether the model is compared with the large mixture. That does not depend on whether its chains use a mixture:
@@ -88,7 +105,7 @@ func FitBaseline(m *Model) (*students.Mixture, error) {
 	if large := m.studentMixtures().largeMixture(); large != nil && m.Config.Loss.DataNoise == 0 {
 		return large, nil
 	}
-	return m.studentMixtures().fitLarge(0)
+	return m.studentMixtures().fitLarge(0, nil)
 }
 
 // planLarge returns the most components that the large mixture of a new training has, and the most bytes that its fit takes on the
@@ -119,15 +136,15 @@ func (st studentMixtures) findSmallMixture() (*models.NormalMixture, error) {
 	return m.searchMixture(m.Data, models.NumParams(m.Network))
 }
 
-// fitLarge fits it to the training rows with normal noise of a standard deviation.
-func (st studentMixtures) fitLarge(noise float64) (*students.Mixture, error) {
+// fitLarge fits it to the training rows with normal noise of a standard deviation. device may be nil.
+func (st studentMixtures) fitLarge(noise float64, device em.Device) (*students.Mixture, error) {
 	m := st.model
 	small, err := st.findSmallMixture()
 	if err != nil {
 		return nil, fmt.Errorf("the large mixture: %w", err)
 	}
 	rows, o := m.selectMixtureRows(m.Data, countLargeRows(small.Dim()))
-	o.Noise = noise
+	o.Noise, o.Device = noise, device
 	large, err := mixturefit.FitStudents(rows, small.Dim(), small, o)
 	if err != nil {
 		return nil, fmt.Errorf("the large mixture: %w", err)

@@ -143,6 +143,7 @@ func (m *Model) Open(ctx context.Context, opts backend.Options) (*backend.Backen
 	if err != nil {
 		return nil, nil, err
 	}
+	FitOnDevice(m, b)
 	l, err := m.Learner(b)
 	if err != nil {
 		return nil, nil, errors.Join(err, b.Close())
@@ -178,6 +179,7 @@ func (m *Model) Member(b *backend.Backend, group int, local []uint32, mesh engin
 		cfg.Averaging = m.Config.Averaging
 		return engine.NewDataTrainer(b, cfg)
 	}
+	FitOnDevice(m, b)
 	m.studentMixtures().largeMixture() // The first checkpoint needs it, and its fit must not count as a slow step of a replica.
 	cfg := m.training()
 	cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync, cfg.Programs = group, local, mesh, sync, programs

@@ -137,6 +137,7 @@ func openFleet(ctx context.Context, p *model.Model, b *backend.Backend, opts Opt
 	if err != nil {
 		return nil, err
 	}
+	model.FitOnDevice(p, b)
 	facts, err := p.SharedFacts()
 	if err != nil {
 		return nil, err

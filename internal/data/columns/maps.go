@@ -63,7 +63,7 @@ func (m *Map) Inverse(z float64) float64 {
 // Fit fits a map of a kind to the values of a column with the given form, so that they get a mean near 0 and a standard deviation near 1.
 // ok is false if the kind does not suit them: a logarithm needs skewness, and normal scores a column that is not normal. Gross outliers are ignored.
 func Fit(kind Kind, f Form, values []float64) (m Map, ok bool) {
-	spread, ends := f.spread(withoutOutliers(slices.Sorted(slices.Values(values))))
+	spread, ends := f.spread(withoutOutliers(sortCopy(values)))
 	switch {
 	case kind == Linear || spread[0] == spread[len(spread)-1]:
 		mean, std := robustMoments(spread)

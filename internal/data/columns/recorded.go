@@ -296,10 +296,14 @@ func (f Form) String() string {
 // Outliers returns the range of a column without its gross outliers: at most a handful of values on each side, which are further from the
 // others than these are from each other. Such values are most likely typing errors or codes.
 func Outliers(values []float64) (lo, hi float64) {
+	usual := withoutOutliers(sortCopy(values))
+	return usual[0], usual[len(usual)-1]
+}
+
+func sortCopy(values []float64) []float64 {
 	sorted := slices.Clone(values)
 	stats.SortFloats(sorted)
-	usual := withoutOutliers(sorted)
-	return usual[0], usual[len(usual)-1]
+	return sorted
 }
 
 // withoutOutliers returns the sorted values within the range of [Outliers].

@@ -39,6 +39,7 @@ CIFAR = shlex.quote(str(WORK / "cifar-size.yaml"))
 CIFAR_FILES = f"--set data.path={shlex.quote(str(WORK / 'cifar10'))}"
 LAPTOP, EIGHT, GROUPED = "U-Net for a laptop", "U-Net, eight shards on one card", "grouped convolutions, bf16"
 SYNC, SYNC_GROUPS = "groups in bfloat16", 2
+LARGE = "large mixture"  # whose fit screens its rows on the card
 TRAININGS = {
     "two moons": f"examples/two-moons.yaml {SHORT}",
     "two moons, bf16": f"examples/two-moons.yaml {SHORT} --set backend.precision=bf16",
@@ -46,6 +47,7 @@ TRAININGS = {
     "indexing": f"test/gpu/indexing.yaml --set data.path={shlex.quote(str(WORK / 'particles.npy'))}",
     "ONNX, HMC and slices": f"examples/python/two-moons.yaml {SHORT} --set sampler.kind=hmc --set sampler.slices=1 --set optimizer.ema=0",
     "mixture reference": f"examples/particles.yaml {WITH_LOG_Z} --set tempering.reference=mixture --set tempering.rungs=3",
+    LARGE: f"{shlex.quote(str(WORK / 'wide.yaml'))} {SHORT}",
     "score prior and SOAP": f"examples/python/two-moons.yaml {SHORT} --set optimizer.kind=soap",
     "flow matching": "examples/flow-matching.yaml",
     "score matching": f"examples/score-matching.yaml {SHORT}",
@@ -117,6 +119,9 @@ def prepare(packages: Path) -> dict[str, str]:
     run(sys.executable, "-c", images, WORK / "noise.npz", env=os.environ | {"PYTHONPATH": str(packages)})
     particles = "import sys, numpy as n; n.save(sys.argv[1], n.random.default_rng(0).normal(size=(256, 165)).astype('float32'))"
     run(sys.executable, "-c", particles, WORK / "particles.npy", env=os.environ | {"PYTHONPATH": str(packages)})
+    wide = "import sys, numpy as n; n.save(sys.argv[1], n.random.default_rng(0).normal(size=(1000, 32)).astype('float32'))"
+    run(sys.executable, "-c", wide, WORK / "wide.npy", env=os.environ | {"PYTHONPATH": str(packages)})
+    (WORK / "wide.yaml").write_text("data: {path: wide.npy}\nmodel: {kind: mlp, base: student}\n")
     write_cifar(WORK / "cifar10")
     write_rings(WORK)
     (WORK / "dev").mkdir(exist_ok=True)
@@ -174,6 +179,8 @@ def record(name: str, env: dict[str, str]) -> Recording:
     flags = next(rest for what, _, rest in calls if what == "flags")
     flags = " ".join(flag for flag in flags.split() if "cuda_data_dir" not in flag)
     ran = [program for what, _, program in calls if what == "execute"]
+    if name == LARGE and not any(program.startswith("screen") for program in ran):
+        sys.exit(f"gpu-compile: {name}: the fit has not used the card")
     after_training = itertools.takewhile(lambda program: not program.startswith((*LEARNING, "descend")), reversed(ran))
     return Recording(sorted(folder.glob("*.mlir")), flags, usual_step(calls, SYNC_GROUPS if name == SYNC else 1), set(after_training))
 
