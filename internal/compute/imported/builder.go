@@ -9,6 +9,7 @@ import (
 
 	"github.com/gomlx/compute/dtypes"
 	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
 )
 
 // value is an array in the model: a constant (known), or computed on the device (node).
@@ -177,10 +178,19 @@ func (b *builder) on(v value) *Node {
 		}
 		n = Reshape(Const(b.g, whole), a.dims...)
 	default:
-		n = Reshape(ConstAsDType(b.g, b.dtype, a.data), a.dims...)
+		n = Reshape(ConvertDType(Const(b.g, b.makeTensor(a.data)), b.dtype), a.dims...)
 	}
 	b.sent[a] = n
 	return n
+}
+
+// makeTensor returns a vector in float32 if the builder computes so, else in float64. GoMLX would visit each number of a slice by
+// reflection, which for fixed weights takes longer than a short sampling.
+func (b *builder) makeTensor(data []float64) *tensors.Tensor {
+	if flat, isSingle := convertFlat(data, b.dtype).([]float32); isSingle {
+		return tensors.FromFlatDataAndDimensions(flat, len(flat))
+	}
+	return tensors.FromFlatDataAndDimensions(data, len(data))
 }
 
 func (b *builder) number(k kind, v float64) *Node {
