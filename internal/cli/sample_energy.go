@@ -257,10 +257,11 @@ func (e *energyFlags) sample(cmd console.Call, of *energyOf, to sampleFiles, s s
 			}
 		}
 		last = drawnObject(drawn.caller, len(got.Energy), strings.Join(drawn.files[:min(1, len(drawn.files))], ""), got.Tempering, got.Round, "")
-		feed.Tell("samples", last)
 		if got.Tempering == nil {
-			drawn.backend = got.Trace.Backend
-		} else {
+			drawn.backend, last.Backend = got.Trace.Backend, got.Trace.Backend
+		}
+		feed.Tell("samples", last)
+		if got.Tempering != nil {
 			got.Tempering.Name, drawn.backend = of.name, got.Tempering.Backend
 			if to.posterior.report != "" && len(got.Energy) > 0 {
 				page, err := drawn.writeReport(to.posterior.report)

@@ -234,6 +234,8 @@ type drawnStates struct {
 	Normalised *bool `json:"normalised,omitempty"`
 	// Contexts is set with --contexts.
 	Contexts *contextsSummary `json:"contexts,omitempty"`
+	// Backend is the kind that has sampled an energy without a ladder.
+	Backend string `json:"backend,omitempty"`
 }
 
 // estimate is a number with its standard error in the JSON output; null for one that is not finite.

@@ -104,9 +104,9 @@ def of_bounded_loops(energy: Any, samples: np.ndarray, bounds: np.ndarray, probe
     return f"{VERDICT}: {text} (a while loop was stopped); do: use max_loop_iterations={100 * limit}"
 
 
-def of_samples(reference: Reference, samples: np.ndarray, beta: float = 1.0) -> str:
-    """Compares at and around samples [n, ...] that were drawn on a backend."""
-    return _on_backends(reference, samples, "among or near the samples", [], beta=beta)
+def of_samples(reference: Reference, samples: np.ndarray, beta: float = 1.0, backend: str | None = None) -> str:
+    """Compares at and around samples [n, ...] on the backend that has drawn them, or on all that may have, for which XLA compiles."""
+    return _on_backends(reference, samples, "among or near the samples", ["--backend", backend] if backend else [], beta=beta)
 
 
 def of_energies(x: np.ndarray, energy: np.ndarray, own: np.ndarray, tolerance: float) -> str:

@@ -95,7 +95,7 @@ class Sampling:
             raise
         if os.path.exists(self._probes):
             return samples, _comparison.of_posterior(reference, self._probes, self.beta)
-        return samples, _comparison.of_samples(reference, samples.x, self.beta)
+        return samples, _comparison.of_samples(reference, samples.x, self.beta, self.found.get("backend"))
 
     def _served(self, function: _functions.Function, refusal: Exception | None) -> tuple[Samples, str]:
         evaluator = _functions.Evaluator(function, self.example, self.bounds, self.scale, self.max_loop_iterations, self.pool)
