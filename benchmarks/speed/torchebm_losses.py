@@ -19,7 +19,7 @@ warnings.filterwarnings("ignore")
 parser = argparse.ArgumentParser()
 parser.add_argument("loss", choices=["contrastive_divergence", "persistent_cd", "exact", "hutchinson", "sliced", "denoising",
                                      "equilibrium", "equilibrium_dot", "flow", "energy", "energy_cd"])
-parser.add_argument("--model", default="mlp", choices=["mlp", "transformer"])
+parser.add_argument("--model", default="mlp", choices=["mlp", "conv", "transformer"])
 parser.add_argument("--coupling", default="independent")
 parser.add_argument("--batch", type=int, default=256)
 parser.add_argument("--hidden", type=int, default=128)
@@ -53,6 +53,26 @@ class Field(nn.Module):
         return self.net(torch.cat([x, t[:, None]], 1))
 
 
+class Residual(nn.Module):
+    def __init__(self, inputs, outputs):
+        super().__init__()
+        self.change = nn.Sequential(nn.SiLU(), nn.Conv2d(inputs, outputs, 3, padding=1), nn.SiLU(), nn.Conv2d(outputs, outputs, 3, padding=1))
+        self.shortcut = nn.Identity() if inputs == outputs else nn.Conv2d(inputs, outputs, 1, bias=False)
+
+    def forward(self, h):
+        return self.shortcut(h) + self.change(h)
+
+
+class Convolutional(BaseModel):  # Kelvin's kind conv with channels [16, 32]
+    def __init__(self):
+        super().__init__()
+        self.net = nn.Sequential(nn.Conv2d(1, 16, 3, padding=1), Residual(16, 16), nn.AvgPool2d(2), Residual(16, 32), nn.SiLU())
+        self.head = nn.Linear(32, 1)
+
+    def forward(self, x):
+        return self.head(self.net(x.view(-1, 1, 8, 8)).sum((2, 3))).squeeze(-1)
+
+
 class Rows(nn.Module):  # the score losses flatten the states
     def __init__(self, images):
         super().__init__()
@@ -64,6 +84,8 @@ class Rows(nn.Module):  # the score losses flatten the states
 
 if args.model == "mlp":
     shape, energy, field = (2,), Energy, Field
+elif args.model == "conv":
+    shape, energy, field = (64,), Convolutional, None
 else:
     def field():
         return DiT(input_size=8, in_channels=1, patch_size=2, embed_dim=64, depth=2, num_heads=4)
@@ -110,11 +132,13 @@ twice = args.model == "transformer" and args.loss not in ("equilibrium", "flow")
 with sdpa_kernel(SDPBackend.MATH) if twice else contextlib.nullcontext():
     for _ in range(5):
         step()
-    times = []
+    times, processor_times = [], []
     for _ in range(args.repeat):
-        start = time.perf_counter()
+        start, processor_start = time.perf_counter(), time.process_time()
         step()
         times.append(1e3 * (time.perf_counter() - start))
+        processor_times.append(1e3 * (time.process_time() - processor_start))
 print(json.dumps({"program": "torchebm", "version": getattr(torchebm, "__version__", "0.8.9"), "threads": args.threads,
                   "loss": args.loss, "model": args.model, "batch": args.batch,
-                  "parameters": sum(p.numel() for p in model.parameters()), "median_ms": statistics.median(times)}))
+                  "parameters": sum(p.numel() for p in model.parameters()), "median_ms": statistics.median(times),
+                  "cpu_median_ms": statistics.median(processor_times)}))
