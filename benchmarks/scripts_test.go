@@ -20,6 +20,7 @@ var shortRuns = map[string]string{
 	"learning.scaling":          "--tasks curved --widths 8 --steps 200 --batches",
 	"speed.step":                "--sizes 16x8 --rounds 1 --potts 0",
 	"speed.exchange_weights":    "",
+	"speed.ratios":              "log_prob/small-1/* read/*",
 	"speed.exported":            "rings:silu32 --steps 20",
 	"speed.ordinary_networks":   "mlp256 --steps 1",
 	"speed.data_parallel":       "--cpu --depth 10 --width 1 --steps 1",

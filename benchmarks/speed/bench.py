@@ -38,11 +38,11 @@ class Bench:
         """Returns the seconds of one call."""
         began = measure_children() + processor_time()
         try:
-            with self._limited(began):
+            with self._limited(began) as checks:
                 call()
         except _OverLimit:
             return math.inf
-        return processor_time() + measure_children() - began
+        return processor_time() + measure_children() - began - sum(checks)
 
     def time_warm(self, call: Callable[[], object]) -> float:
         """Returns the seconds of a call that is not the first."""
@@ -60,16 +60,21 @@ class Bench:
         return self.time_once(lambda: run_quietly([self.program, *arguments], self.scratch))
 
     @contextlib.contextmanager
-    def _limited(self, began: float) -> Iterator[None]:
+    def _limited(self, began: float) -> Iterator[list[float]]:
+        """Raises _OverLimit after the limit. It yields a list that gets the seconds of each check."""
+        checks: list[float] = []
+
         def check(*_: object) -> None:
-            if processor_time() + measure_children() - began > self.limit:
+            now = processor_time()
+            if now + measure_children() - began - sum(checks) > self.limit:
                 signal.setitimer(signal.ITIMER_REAL, 0)
                 raise _OverLimit
+            checks.append(processor_time() - now)
 
         signal.signal(signal.SIGALRM, check)
         signal.setitimer(signal.ITIMER_REAL, 0.5, 0.5)
         try:
-            yield
+            yield checks
         finally:
             signal.setitimer(signal.ITIMER_REAL, 0)
 
