@@ -21,14 +21,15 @@ import (
 
 // parquetColumn is a leaf of a file's schema. A list has several cells in a row of the table, and a map has one for each of its keys.
 type parquetColumn struct {
-	name   string
-	width  int // number of cells; 0 for the keys of a map, and for what is left out
-	list   bool
-	index  bool // part of the index of pandas
-	number bool // the values are numbers
-	text   func(parquet.Value) string
-	value  func(*parquet.Value) float64 // see [parquetValue]; nil unless number is set
-	first  int                          // its first cell in a row
+	name    string
+	width   int // number of cells; 0 for the keys of a map, and for what is left out
+	list    bool
+	index   bool // part of the index of pandas
+	number  bool // the values are numbers
+	text    func(parquet.Value) string
+	value   func(*parquet.Value) float64 // see [parquetValue]; nil unless number is set
+	first   int                          // its first cell in a row
+	isPlain bool                         // it has a number of fixed size, or a null, in each row
 
 	of    *parquetMap // for the values of a map; else nil
 	field string      // if these values are groups, the rest of the name, such as .x
@@ -103,6 +104,7 @@ func (s *parquetSchema) add(c *parquet.Column) error {
 	leaf := parquetColumn{name: strings.Join(path, "."), list: c.MaxRepetitionLevel() > 0, width: 1, number: isParquetNumber(c.Type()), text: parquetText(c.Type())}
 	if leaf.number {
 		leaf.value = parquetValue(c.Type())
+		leaf.isPlain = !leaf.list && c.Type().Kind() != parquet.ByteArray && c.Type().Kind() != parquet.FixedLenByteArray
 	}
 	if strings.HasPrefix(leaf.name, "__index_level_") { // pandas uses this name for an unnamed index
 		leaf.name = "index"

@@ -49,6 +49,8 @@ func halfValue(v *parquet.Value) float64 {
 // rounds once, as parsing does (Clinger 1990).
 const maxExactPower = 22
 
+var exactPowers = [maxExactPower + 1]float64{1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18, 1e19, 1e20, 1e21, 1e22}
+
 // decimalValue returns a whole number with some of its digits after the point, or NaN if it has too many for one division.
 func decimalValue(v *parquet.Value, scale int) float64 {
 	const largest = 1 << 53
@@ -70,18 +72,19 @@ func decimalValue(v *parquet.Value, scale int) float64 {
 	if n > largest || n < -largest || scale < 0 || scale > maxExactPower {
 		return math.NaN()
 	}
-	return float64(n) / math.Pow10(scale)
+	return float64(n) / exactPowers[scale]
 }
 
 // widenShortest returns the float64 nearest to the shortest decimal that identifies a float32.
 //
 // Scaled by the power of ten that makes the spacing of float32 at least 1 and less than 10, that decimal is the multiple of 10 within half
 // a spacing, if there is one, and otherwise the nearest whole number (Giulietti 2020, Schubfach). Ties, powers of two, whose spacing differs
-// on their two sides, and numbers without an exact power of ten are left to strconv, which takes twenty times as long.
+// on their two sides, and numbers without an exact power of ten are left to strconv, which takes ten times as long.
 func widenShortest(single float32) float64 {
 	const (
-		bias   = 150  // the spacing is 2^(exponent − bias)
-		margin = 1e-6 // far above the rounding error of a scaled number, which is below 2²⁸
+		bias   = 150     // the spacing is 2^(exponent − bias)
+		whole  = 3 << 51 // adding it rounds to a whole number
+		margin = 1e-6    // far above the rounding error of a scaled number, which is below 2²⁸
 	)
 	v, bits := float64(single), math.Float32bits(single)
 	halvings := bias - int(bits>>23&0xff)
@@ -89,9 +92,9 @@ func widenShortest(single float32) float64 {
 		return v
 	}
 	if digits := halvings*1233>>12 + 1; halvings > 0 && digits <= maxExactPower && bits<<9 != 0 { // 1233/4096 ≈ log₁₀ 2
-		power := math.Pow10(digits)
+		power := exactPowers[digits]
 		scaled, reach := v*power, power*math.Float64frombits(uint64(1022-halvings)<<52)
-		tens, ones := 10*math.RoundToEven(scaled*0.1), math.RoundToEven(scaled)
+		tens, ones := 10*(scaled*0.1+whole-whole), scaled+whole-whole
 		if beyond := math.Abs(tens-scaled) - reach; math.Abs(beyond) > margin && math.Abs(ones-scaled) < 0.5-margin {
 			near := math.Float64bits(ones) // Choosing between bits needs no branch, which random numbers would mispredict.
 			if short := math.Float64bits(tens); beyond < 0 {

@@ -3,6 +3,7 @@ package tables
 import (
 	"fmt"
 	"io"
+	"math"
 	"slices"
 )
 
@@ -110,12 +111,45 @@ func ReadCells(c Cells, path string, o Options) (*Table, error) {
 	rows.seek(h.first)
 	body.stored = rows.numbers
 	if c.NextValues != nil && c.Records && !o.Sheet {
-		rows.spelled, body.unspelled = body.listTextFields(), rows
+		body.leaveUnspelled(rows)
 	}
 	if err := body.read(rows, t.skipped); err != nil {
 		return nil, err
 	}
 	return body.finish()
+}
+
+// leaveUnspelled lets the source give values in place of text, for the columns whose cells mean the numbers that they spell.
+func (b *rows) leaveUnspelled(source *cellRows) {
+	b.unspelled, source.spelled = source, []int{}
+	for _, c := range b.columns {
+		field := c.field
+		if c.words != nil || c.time != nil || c.unit != "" || c.whole {
+			field = -1
+		}
+		b.valueFields = append(b.valueFields, field)
+	}
+	if b.Every {
+		source.spelled = append(source.spelled, b.nameFields...)
+	}
+	if b.label != nil {
+		source.spelled = append(source.spelled, b.label.field)
+	}
+}
+
+// takeValues appends the values of some fields to the data, up to the first that [rows.number] has to judge by its text, and returns their
+// number.
+func (b *rows) takeValues(values []float64, fields []int) int {
+	data, largest, marked := b.data, b.largest, b.marked
+	for _, field := range fields {
+		if field < 0 || !(math.Abs(values[field]) <= largest) || len(marked) > 0 && slices.Contains(marked, float32(values[field])) {
+			break
+		}
+		data = append(data, values[field])
+	}
+	taken := len(data) - len(b.data)
+	b.data = data
+	return taken
 }
 
 // cellRows returns the rows of the sample again, and then the others.
@@ -126,7 +160,7 @@ type cellRows struct {
 	row   int        // number of the latest row, from 1 on
 
 	// After the sample, a file with NextValues makes only the text that is needed.
-	spelled []int     // the fields whose text always is; nil if all rows come from Next
+	spelled []int     // the fields besides the columns whose text is; nil if all rows come from Next
 	values  []float64 // of the latest row; nil if it has all its text
 	fields  []string  // of that row; those that were not asked for have the text of an earlier one
 }

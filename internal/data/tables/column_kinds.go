@@ -65,6 +65,15 @@ func uniqueShare(cells []string) float64 {
 
 // mostlyText reports whether most cells of a column are neither numbers, amounts nor times: 9E, #12, ++, a UUID, titles beside "1984".
 func (t *reader) mostlyText(sample []record, c int) bool {
+	stored := 0
+	for _, r := range sample {
+		if t.source == fromRecords && isStored(r.numbers, c) && c < len(r.fields) && r.fields[c] != "" && looksNumeric(r.fields[c]) {
+			stored++
+		}
+	}
+	if 2*stored >= len(sample) { // The others cannot be most.
+		return false
+	}
 	texts := t.present(sample, c)
 	isText := func(cell string) bool {
 		k := kindOf(cell)

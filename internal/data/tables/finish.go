@@ -166,7 +166,7 @@ func (b *rows) counts(i int) bool {
 
 // differ reports whether a column has whole numbers, from 0 on, of which no two are equal.
 func (b *rows) differ(i int) bool {
-	values := make([]float64, 0, b.n)
+	var values []float64
 	for row := range b.n {
 		v := b.data[row*len(b.columns)+i]
 		if math.IsNaN(v) {
@@ -205,9 +205,14 @@ func (b *rows) whole(i int) bool {
 // Without data.missing, one row in so many may be left out: with more, the rest may no longer represent the table.
 const mostlyComplete = 4
 
+// isComplete reports whether every cell of the columns is known to have a value.
+func (b *rows) isComplete() bool {
+	return len(b.sums) == 0 && !slices.ContainsFunc(b.columns, func(c *column) bool { return c.lacks > 0 })
+}
+
 // lacking finds the rows that lack a value; if that is a fault, it returns an error for the first.
 func (b *rows) lacking(keep []bool) (drop func(row int) bool, err error) {
-	if b.Every {
+	if b.Every || b.label == nil && b.isComplete() {
 		return nil, nil
 	}
 	var first *column
@@ -314,6 +319,9 @@ func (b *rows) emptiest(keep []bool) (names []string, lost int) {
 func (b *rows) compact(keep []bool, drop func(row int) bool) (lost int) {
 	if drop != nil {
 		lost = b.dropRows(drop)
+	}
+	if b.isComplete() && !slices.Contains(keep, false) {
+		return lost
 	}
 	width, to := len(b.columns), 0
 	for row := range b.n {

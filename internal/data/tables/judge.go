@@ -9,7 +9,8 @@ import (
 
 // judgeColumns warns about constant columns, about numbers that may stand for a missing value, and about empty categories.
 func (b *rows) judgeColumns(t *Table) {
-	b.findMarks(t)
+	lowest, highest := b.findExtremes(len(t.Columns))
+	b.findMarks(t, lowest, highest)
 	if b.Discrete {
 		return
 	}
@@ -21,7 +22,7 @@ func (b *rows) judgeColumns(t *Table) {
 			}
 			continue
 		}
-		if b.n > 1 && name != b.Weights && (b.Whole == nil || !b.Whole(name)) && len(b.extremes(i, len(t.Columns), 1)) == 1 {
+		if b.n > 1 && name != b.Weights && (b.Whole == nil || !b.Whole(name)) && len(lowest[i]) == 1 {
 			constant = append(constant, name)
 		}
 	}
@@ -42,14 +43,14 @@ type extreme struct {
 
 // findMarks writes a note about numbers that are far from all others of their column and look like marks for a missing value: −999, −200,
 // 9.96921e+36.
-func (b *rows) findMarks(t *Table) {
+func (b *rows) findMarks(t *Table, lowest, highest [][]extreme) {
 	var marks, names []string
 	lost := map[int]bool{}
 	for i, name := range t.Columns {
 		if t.Values != nil && t.Values[i] != nil || name == b.Weights {
 			continue
 		}
-		low, high := b.extremes(i, len(t.Columns), 1), b.extremes(i, len(t.Columns), -1)
+		low, high := lowest[i], highest[i]
 		for _, ends := range [][2][]extreme{{low, high}, {high, low}} {
 			at := markIn(ends[0], ends[1])
 			for _, mark := range ends[0][:at] {
@@ -83,36 +84,39 @@ func (b *rows) findMarks(t *Table) {
 // maxMarksAtEnd is the largest number of different marks that are looked for at each end of a column.
 const maxMarksAtEnd = 3
 
-// extremes returns the lowest different values of a column, or the highest if sign is −1, the outermost first.
-func (b *rows) extremes(i, width int, sign float64) []extreme {
-	out := make([]extreme, 0, maxMarksAtEnd+2)
-	for row := range b.n {
-		v := sign * b.data[row*width+i]
-		if n := len(out); math.IsNaN(v) || n == cap(out) && v > out[n-1].value {
-			continue
-		}
-		at, found := slices.BinarySearchFunc(out, v, func(e extreme, v float64) int {
-			switch {
-			case e.value < v:
-				return -1
-			case e.value > v:
-				return 1
+// findExtremes returns the lowest and the highest different values of each column, the outermost first. It passes once over the rows.
+func (b *rows) findExtremes(width int) (lowest, highest [][]extreme) {
+	lowest, highest = make([][]extreme, width), make([][]extreme, width)
+	above, below := slices.Repeat([]float64{math.Inf(1)}, width), slices.Repeat([]float64{math.Inf(-1)}, width) // these, a value is at no end
+	for row := range slices.Chunk(b.data[:b.n*width], width) {
+		for i, v := range row {
+			if v <= above[i] {
+				lowest[i], above[i] = addExtreme(lowest[i], v, 1)
 			}
-			return 0
-		})
-		if found {
-			out[at].rows++
-			continue
+			if v >= below[i] {
+				highest[i], below[i] = addExtreme(highest[i], v, -1)
+			}
 		}
-		if len(out) == cap(out) {
-			out = out[:len(out)-1]
-		}
-		out = slices.Insert(out, at, extreme{v, 1})
 	}
-	for k := range out {
-		out[k].value *= sign
+	return lowest, highest
+}
+
+// addExtreme counts a value among the lowest ones, or the highest if sign is −1. It returns the value beyond which no further one counts.
+func addExtreme(end []extreme, v, sign float64) (_ []extreme, limit float64) {
+	const kept = maxMarksAtEnd + 2
+	at := 0
+	for at < len(end) && sign*end[at].value < sign*v {
+		at++
 	}
-	return out
+	if at < len(end) && end[at].value == v {
+		end[at].rows++
+	} else {
+		end = slices.Insert(end, at, extreme{v, 1})
+	}
+	if len(end) < kept {
+		return end, sign * math.Inf(1)
+	}
+	return end[:kept], end[kept-1].value
 }
 
 // markIn returns how many values at one end of a column are marks: their distance from the other values is larger than the range of these.

@@ -27,6 +27,9 @@ func kindOf(s string) kind {
 	if isMissing(s) {
 		return blank
 	}
+	if _, ok := parseShort(s); ok {
+		return number
+	}
 	if n, ok := numeralOf(s); ok && n.marks != notNumber {
 		return number
 	}
@@ -186,6 +189,9 @@ var (
 
 // parse reads a trimmed cell.
 func (n *numbers) parse(s string) (float64, error) {
+	if v, ok := parseShort(s); ok && n.decimal == '.' {
+		return v, nil
+	}
 	if n.decimal == '.' && isPlain(s) {
 		if v, err := strconv.ParseFloat(s, 64); err == nil {
 			return v, nil
@@ -227,6 +233,27 @@ func (n *numbers) parse(s string) (float64, error) {
 		return 0, errFinite // out of range: the digits were already checked
 	}
 	return v, nil
+}
+
+// parseShort reads the usual cell, such as -12.345, in one pass and a third of strconv's time: digits, perhaps with a minus sign before
+// them and a point between them. Up to 15 digits are a whole float64, so one division gives what strconv does (Clinger 1990).
+func parseShort(s string) (v float64, ok bool) {
+	const maxDigits = 15
+	digits := strings.TrimPrefix(s, "-")
+	if len(digits) == 0 || len(digits) > maxDigits {
+		return 0, false
+	}
+	n, point := int64(0), 0 // point is the number of digits after it
+	for i := range len(digits) {
+		if d := digits[i] - '0'; d <= 9 {
+			n = 10*n + int64(d)
+		} else if digits[i] == '.' && point == 0 && 0 < i && i < len(digits)-1 {
+			point = len(digits) - 1 - i
+		} else {
+			return 0, false
+		}
+	}
+	return math.Copysign(float64(n)/math.Pow10(point), float64(len(digits)-len(s))), true
 }
 
 // isPlain reports whether a cell has only what strconv reads as a decimal number.

@@ -1,7 +1,10 @@
 package tables
 
 import (
+	"maps"
 	"math"
+	"slices"
+	"strconv"
 	"testing"
 )
 
@@ -47,5 +50,28 @@ func TestCellsHaveAKind(t *testing.T) {
 	}
 	if v, err := (&numbers{decimal: '.'}).parse("1e-400"); err != nil || math.Abs(v) != 0 {
 		t.Errorf("1e-400: %g, %v", v, err)
+	}
+}
+
+func TestShortNumbersAreThoseOfStrconv(t *testing.T) {
+	for i := range 20_000 {
+		text := strconv.FormatFloat(math.Sin(float64(i))*math.Pow10(i%9-2), 'f', i%8, 64)
+		want, _ := strconv.ParseFloat(text, 64)
+		if got, ok := parseShort(text); !ok || math.Float64bits(got) != math.Float64bits(want) {
+			t.Fatalf("%s: %v, %t, want %v", text, got, ok, want)
+		}
+	}
+	for _, other := range []string{"", "-", ".", "1.", ".5", "1.2.3", "--1", "1-", "1e5", "1 ", "9007199254740993"} {
+		if v, ok := parseShort(other); ok {
+			t.Errorf("%q is read as %v, want it left to the general rules", other, v)
+		}
+	}
+}
+
+func TestNoMarkOrSummaryLooksNumeric(t *testing.T) {
+	for _, word := range slices.AppendSeq(slices.Collect(maps.Keys(missing)), maps.Keys(figures)) {
+		if looksNumeric(word) || looksNumeric(word+" 1") && figures[word] != noFigure && figures[word] <= meanFigure {
+			t.Errorf("%q would never be looked up", word)
+		}
 	}
 }

@@ -30,29 +30,28 @@ type column struct {
 	known *cells.TimeFormat // that of the rows that were read before, if it is another one; else nil
 }
 
-// isNumeric reports whether the cells of a column mean the numbers that they spell.
-func (c *column) isNumeric() bool { return c.words == nil && c.time == nil && c.unit == "" }
-
 // rows has the rows of a table while they are read.
 type rows struct {
 	*reader
-	head      *head
-	columns   []*column
-	data      []float64 // [n, len(columns)], NaN for a missing value
-	n         int
-	needed    int // the smallest number of fields in a row: up to the last column that is read
-	label     *labels
-	telling   []int // the fields of columns without numbers: their words tell what a row is
-	sums      []*sumRow
-	footers   []footer
-	line      int           // the number of lines above the first record
-	stored    func() []bool // which fields of the latest row are stored as numbers
-	unspelled *cellRows     // the source, if it may give numbers without their text; else nil
-	empty     tally         // the lines with only empty cells
-	blank     tally         // those of a sheet since the last row, which only count above another
-	bare      int           // how many of the latest rows are lines of separators alone; for Sheet
-	cut       bool          // some line ended before a column of numbers, as in a file that was cut off
-	ended     bool          // some line ended before a column of words
+	head    *head
+	columns []*column
+	data    []float64 // [n, len(columns)], NaN for a missing value
+	n       int
+	needed  int // the smallest number of fields in a row: up to the last column that is read
+	label   *labels
+	telling []int // the fields of columns without numbers: their words tell what a row is
+	sums    []*sumRow
+	footers []footer
+	line    int           // the number of lines above the first record
+	stored  func() []bool // which fields of the latest row are stored as numbers
+	empty   tally         // the lines with only empty cells
+	blank   tally         // those of a sheet since the last row, which only count above another
+	bare    int           // how many of the latest rows are lines of separators alone; for Sheet
+	cut     bool          // some line ended before a column of numbers, as in a file that was cut off
+	ended   bool          // some line ended before a column of words
+
+	unspelled   *cellRows // the source, if it may give numbers without their text; else nil
+	valueFields []int     // with it, the field of each column; −1 where only text will do
 
 	positions []int // see [Table.Positions]
 
@@ -170,17 +169,21 @@ func (b *rows) add(r lines, fields []string) error {
 	if want := len(b.head.names); width > want {
 		return b.tooWide(place(0), fields[:width])
 	}
-	sum := b.sumIn(fields)
+	var sum *sumRow
+	if !records { // Every record is data.
+		sum = b.sumIn(fields)
+	}
 	numbers, at, short := 0, len(b.data), false
 	var fault *refusal
-	for _, c := range b.columns {
-		if values != nil && c.isNumeric() {
-			if v := values[c.field]; b.isUsual(c, v) {
-				b.data, numbers = append(b.data, v), numbers+1
-				continue
+	for i := 0; i < len(b.columns); i++ {
+		if values != nil {
+			taken := b.takeValues(values, b.valueFields[i:])
+			if i, numbers = i+taken, numbers+taken; i == len(b.columns) {
+				break
 			}
-			fields[c.field] = b.unspelled.Text(c.field)
+			fields[b.columns[i].field] = b.unspelled.Text(b.columns[i].field)
 		}
+		c := b.columns[i]
 		cell := ""
 		if c.field < len(fields) {
 			cell = fields[c.field]
@@ -227,6 +230,9 @@ func (b *rows) add(r lines, fields []string) error {
 		return b.footers[0].err
 	}
 	for i, c := range b.columns {
+		if numbers == len(b.columns) {
+			break
+		}
 		if !math.IsNaN(b.data[at+i]) {
 			continue
 		}
@@ -262,7 +268,7 @@ func (b *rows) add(r lines, fields []string) error {
 		b.label.add(cell, line+b.line, column)
 	}
 	if b.Every {
-		b.keep(fields, at, fault)
+		b.keep(fields, at, numbers == len(b.columns), fault)
 	}
 	if b.Sheet {
 		b.keepCells(r, fields)
@@ -292,7 +298,7 @@ func (l lack) count() {
 }
 
 // keep stores the name of a row and, if a number is missing, why the row cannot be used.
-func (b *rows) keep(fields []string, at int, fault *refusal) {
+func (b *rows) keep(fields []string, at int, isComplete bool, fault *refusal) {
 	if len(b.nameFields) > 0 {
 		parts := make([]string, len(b.nameFields))
 		for i, field := range b.nameFields {
@@ -301,6 +307,9 @@ func (b *rows) keep(fields []string, at int, fault *refusal) {
 			}
 		}
 		b.names = append(b.names, strings.Join(parts, ", "))
+	}
+	if isComplete {
+		return
 	}
 	for i, c := range b.columns {
 		if math.IsNaN(b.data[at+i]) && b.unfit[b.n] == "" && (fault != nil || !b.Gaps) {
@@ -392,28 +401,6 @@ func (b *rows) number(c *column, cell string, stored bool) (float64, error) {
 		return 0, errWhole
 	}
 	return v, nil
-}
-
-// isUsual reports whether [rows.number] would take the text of a stored number as it is. It is false for NaN.
-func (b *rows) isUsual(c *column, v float64) bool {
-	return math.Abs(v) <= b.largest && (!c.whole || v == math.Trunc(v)) && (len(b.marked) == 0 || !slices.Contains(b.marked, float32(v)))
-}
-
-// listTextFields returns the fields of records whose text is needed even if they are stored as numbers. It is never nil.
-func (b *rows) listTextFields() []int {
-	fields := []int{}
-	if b.Every {
-		fields = append(fields, b.nameFields...)
-	}
-	for _, c := range b.columns {
-		if !c.isNumeric() {
-			fields = append(fields, c.field)
-		}
-	}
-	if b.label != nil {
-		fields = append(fields, b.label.field)
-	}
-	return fields
 }
 
 // isMarked reports whether a cell is one of the numbers of data.missing_values.

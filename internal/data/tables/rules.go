@@ -16,7 +16,11 @@ var missing = setOf("NA", "N/A", "n/a", "NaN", "nan", "-nan", "-NaN", "NAN", "Na
 	"#N/D", "#NV", "n.a.", "N.A.", "n.d.", "k.A.", "nil", `\N`, "?", "-", "--", "–", "—", ".", "..", "...", "…", ":", "*", "**",
 	"#DIV/0!", "#VALUE!", "#REF!", "#NAME?", "#NUM!", "#NULL!")
 
-func isMissing(s string) bool { return s == "" || missing[s] }
+func isMissing(s string) bool { return s == "" || !looksNumeric(s) && missing[s] }
+
+// looksNumeric reports whether a cell, which is not empty, begins and ends as a number does. No mark and no name of a summary does, so most
+// cells need not be looked up.
+func looksNumeric(s string) bool { return (s[0]-'0' <= 9 || s[0] == '-') && s[len(s)-1]-'0' <= 9 }
 
 // comments has the beginnings of lines that are not part of a table: those of Python and R, MATLAB and LaTeX, GEO, assemblers and INI
 // files, C, Markdown's fence around a table that was copied from a chat, the frames of databases, and the declarations of Weka and Grace.
@@ -77,7 +81,7 @@ func init() {
 
 // figureOf returns the kind of summary that a cell names. whole is false if the cell has other words too, as in Excel's "North Total".
 func figureOf(cell string) (f figure, whole bool) {
-	if len(cell) == 0 || len(cell) > 60 {
+	if len(cell) == 0 || len(cell) > 60 || looksNumeric(cell) {
 		return noFigure, false
 	}
 	var buf [64]byte

@@ -131,6 +131,9 @@ func isPlainNumber(s string) bool {
 
 // storedNumber reads a number that needs no rules of notation.
 func storedNumber(s string) (float64, error) {
+	if v, ok := parseShort(s); ok {
+		return v, nil
+	}
 	s = strings.TrimSpace(s)
 	v, err := strconv.ParseFloat(s, 64)
 	switch {
