@@ -63,6 +63,9 @@ func (r *rankingFlags) show(s *query.Scores, into *energySummary) error {
 	if r.known != nil && len(r.known) != len(s.Energy) {
 		return console.FlagErrorf("--labels", "column %s has %d rows with a value, and there are %d energies: want a value in each row", r.labels, len(r.known), len(s.Energy))
 	}
+	if r.known == nil && r.top == 0 && r.to.path == "" {
+		return nil
+	}
 	ranking := s.Rank(r.known)
 	sets := []plots.Named{{Name: "rows", Values: ranking.Values[0]}}
 	if r.known != nil {

@@ -6,6 +6,7 @@ import (
 	"io"
 	"math"
 	"runtime"
+	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
@@ -170,8 +171,8 @@ func (a *array) turn() {
 	a.inFile, a.shape = a.shape, []int{a.shape[0], a.shape[3], a.shape[1], a.shape[2]}
 }
 
-// memory is the limit for data; tests lower it.
-var memory = hostmem.Total
+// memory is the limit for data; tests lower it. Finding it reads several files, which takes longer than an array of a few rows.
+var memory = sync.OnceValue(hostmem.Total)
 
 // fits refuses data that need more memory than the machine has.
 func fits(bytes int64) error {

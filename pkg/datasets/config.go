@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // Config is the `data` section of an experiment. Kinds has the keys of each dataset and their defaults. A key that is left out (nil, or the
@@ -114,13 +115,21 @@ func (c Config) IsTable() bool { return c.kind().Table || c.Table != nil && *c.T
 // keys calls visit for each optional key of the section, with its field.
 func (c *Config) keys(visit func(key string, field reflect.Value)) {
 	v := reflect.ValueOf(c).Elem()
-	for i := 1; i < v.NumField(); i++ { // field 0 is Dataset
-		key, _, _ := strings.Cut(v.Type().Field(i).Tag.Get("yaml"), ",")
-		if key != "-" {
+	for i, key := range keyNames() {
+		if i > 0 && key != "-" { // field 0 is Dataset
 			visit(key, v.Field(i))
 		}
 	}
 }
+
+// keyNames returns the key of each field of [Config].
+var keyNames = sync.OnceValue(func() (keys []string) {
+	for field := range reflect.TypeFor[Config]().Fields() {
+		key, _, _ := strings.Cut(field.Tag.Get("yaml"), ",")
+		keys = append(keys, key)
+	}
+	return keys
+})
 
 // WithDefaults returns the section with the defaults of all keys that were left out.
 func (c Config) WithDefaults() Config {
@@ -151,10 +160,8 @@ func (c Config) Validate() error {
 	var errs []error
 	c.keys(func(key string, field reflect.Value) {
 		var param *Param
-		var takes []string
-		for i, p := range kind.Params {
-			takes = append(takes, p.Key)
-			if p.Key == key {
+		for i := range kind.Params {
+			if kind.Params[i].Key == key {
 				param = &kind.Params[i]
 			}
 		}
@@ -163,6 +170,10 @@ func (c Config) Validate() error {
 			errs = append(errs, fmt.Errorf("%s: missing, want %s", key, param.Want))
 		case field.IsZero(), key == "context" && (slices.Equal(c.Context, []string{OwnContext}) || c.HasLabelContext()):
 		case param == nil:
+			var takes []string
+			for _, p := range kind.Params {
+				takes = append(takes, p.Key)
+			}
 			errs = append(errs, fmt.Errorf("%s: not a key of dataset %s, want one of %s", key, kind.Name, strings.Join(takes, ", ")))
 		default:
 			v := reflect.Indirect(field)

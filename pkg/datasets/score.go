@@ -32,15 +32,24 @@ func (a About) ToScore(cfg Config, seed uint64, baseDir string, view View) (*Dat
 	if takes("values") {
 		cfg.Values = nil // an unknown value then only makes its row unfit
 	}
+	like := view
+	like.like, like.times = &a, a.Times
+	if a.Categories != nil && takes("categories") {
+		with := cfg
+		with.Columns, with.Categories, with.Labels = FileColumns(a.Columns, a.Categories), categoryNames(a.Categories), ""
+		like.categories = a.Categories
+		d, err := ToScore(with, seed, baseDir, like)
+		if err != nil {
+			if d := a.withoutCategories(cfg, seed, baseDir, view); d != nil {
+				return d, nil
+			}
+		}
+		return d, err
+	}
 	if d := a.withoutCategories(cfg, seed, baseDir, view); d != nil {
 		return d, nil
 	}
-	view.like, view.times = &a, a.Times
-	if a.Categories != nil && takes("categories") {
-		cfg.Columns, cfg.Categories, cfg.Labels = FileColumns(a.Columns, a.Categories), categoryNames(a.Categories), ""
-		view.categories = a.Categories
-		return ToScore(cfg, seed, baseDir, view)
-	}
+	view = like
 	var byName error
 	if takes("columns") && cfg.Columns == nil && slices.ContainsFunc(a.Columns, named) {
 		by := cfg

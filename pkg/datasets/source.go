@@ -56,6 +56,16 @@ func (s *source) read(out []float64, i, column int) {
 	}
 }
 
+// isAllNumbers reports whether the rows are the numbers as they are, so that they need not be copied one by one.
+func (s *source) isAllNumbers() bool {
+	for i, row := range s.rows {
+		if row != i {
+			return false
+		}
+	}
+	return len(s.rows) == s.numbers.shape[0] && s.noise == nil && !s.space.Discrete()
+}
+
 // held is the largest number of values that are kept as float64, which takes 64 MiB. Tests lower it.
 var held = 8 << 20
 
@@ -117,7 +127,14 @@ func (f sourceTables) assemble(cfg Config, seed uint64, rows sets, view View) (t
 				size *= 8
 			}
 		}
-		if size <= held || d.Gaps != nil { // callers put their own values into gaps
+		switch {
+		case size > held && d.Gaps == nil: // Callers put their own values into gaps.
+		case view.plain && d.Scale == nil && d.source.isAllNumbers():
+			if !view.scored { // Rows that are only scored need no checksum.
+				d.sums = d.hashes()
+			}
+			d.Rows, d.source = d.source.numbers.float64s(), nil
+		default:
 			d.hold()
 		}
 	}

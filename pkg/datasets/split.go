@@ -36,7 +36,10 @@ func (t *table) split(cfg Config, seed uint64, earlier *earlierRows) (_ sets, is
 		}
 		unseen = func() sets { return earlier.filter(usual).sorted() }
 	} else {
-		order := selectEntries(distinct, rng.New(seed, rng.Split, 0, 0).Perm(len(distinct)))
+		order := distinct
+		if test+validation > 0 || t.blocks.IsSeries() { // Otherwise all rows are sorted again.
+			order = selectEntries(distinct, rng.New(seed, rng.Split, 0, 0).Perm(len(distinct)))
+		}
 		usual = t.complete(cfg, t.draw(order, test, validation))
 		unseen = func() sets { return t.complete(cfg, t.drawUnseen(order, test, validation, earlier)) }
 	}

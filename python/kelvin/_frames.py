@@ -15,6 +15,7 @@ import importlib
 import io
 import json
 import numbers
+import os
 import pathlib
 import re
 import unicodedata
@@ -308,7 +309,7 @@ def save(schema: Schema, folder: str) -> None:
 def load(model: Any) -> Schema:
     """The schema of a Run or of its folder; empty for other models, and if the run was not trained on a frame."""
     folder = getattr(model, "folder", model)
-    path = pathlib.Path(folder, RUN_FILE) if isinstance(folder, (str, pathlib.PurePath)) else None
-    if path is None or not path.exists():
+    path = os.path.join(folder, RUN_FILE) if isinstance(folder, (str, pathlib.PurePath)) else ""
+    if not os.path.exists(path):  # Every question asks, and pathlib would take a tenth of one about a single row.
         return {}
-    return {name: Column(**fields) for name, fields in json.loads(path.read_text(encoding="utf-8")).items()}
+    return {name: Column(**fields) for name, fields in json.loads(pathlib.Path(path).read_text(encoding="utf-8")).items()}

@@ -107,25 +107,29 @@ func (g *Given) boundParts(hopeless float64) []float64 {
 		}
 		for w, width := range widths {
 			part := k*len(widths) + w
-			bounds[part] = g.logWeights[part] + discrete - square/(2*width*width) + g.logPeakMass(peaks, width)
+			bounds[part] = g.logWeights[part] + discrete - square/(2*width*width) + g.boundPeakMass(peaks, width)
 		}
 	}
 	return bounds
 }
 
-// logPeakMass returns the logarithm of the most that a part can have in the box, if its coordinates have at most the densities peaks [dim]
-// at the width 1. The logarithm of a product takes a fraction of the time of a sum of logarithms.
-func (g *Given) logPeakMass(peaks []float64, width float64) (sum float64) {
+// boundPeakMass returns an upper bound of the logarithm of the most that a part can have in the box, if its coordinates have at most the
+// densities peaks [dim] at the width 1. It is within log 2 of that, since it takes the exponent of the product instead of a logarithm.
+func (g *Given) boundPeakMass(peaks []float64, width float64) float64 {
 	const smallest, largest = 1e-100, 1e100
-	product, precision := 1.0, 1/width
+	product, precision, doublings := 1.0, 1/width, 0
 	for i, peak := range peaks {
 		mass := peak * precision
 		if span := g.box.Hi[i] - g.box.Lo[i]; span > 0 {
-			mass = min(1, mass*span)
+			if mass *= span; mass > 1 {
+				continue
+			}
 		}
 		if product *= mass; !(product > smallest && product < largest) {
-			sum, product = sum+math.Log(product), 1
+			fraction, exponent := math.Frexp(product)
+			product, doublings = fraction, doublings+exponent
 		}
 	}
-	return sum + math.Log(product)
+	_, exponent := math.Frexp(product)
+	return float64(float64(doublings+exponent) * math.Ln2)
 }
