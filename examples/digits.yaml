@@ -33,6 +33,7 @@ sampler:
 tempering:
   rungs: 10                  # 64 dimensions need more rungs than 2
   chains: 64
+  reference: gaussian        # by default, small images get a mixture, and its blend with the network
   reference_scale: 1         # as wide as the data: in 64 dimensions a wider one is far from everything
 
 optimizer:
@@ -45,6 +46,7 @@ optimizer:
 train:
   steps: 2500
   batch: 128
+  whiten: false              # the rate above is for the first layer as it is
 
 evaluate:
   samples: 1000

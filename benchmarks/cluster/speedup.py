@@ -54,7 +54,7 @@ class Case(NamedTuple):
 CASES = {
     "mlp": Case("model: {kind: mlp, hidden: [128, 128]}", 128, 800, 50, 200, 500),  # 10 numbers on a ladder of temperatures
     "noise": Case("tempering: {path: noise}", 16, 200, 50, 500, 128),  # 14 × 14 pixels, as in examples/mnist.yaml
-    "cnn": Case("model: {kind: conv, channels: [8, 16]}", 128, 20, 4, 8, 256),  # 12 × 12 pixels on a ladder of temperatures
+    "cnn": Case("model: {kind: conv, channels: [8, 16], base: gaussian}", 128, 20, 4, 8, 256),  # 12 × 12 pixels on a ladder of temperatures
 }
 
 

@@ -221,7 +221,7 @@ func TestPrecisionAndConvolutionsAreInProgramsAndFingerprint(t *testing.T) {
 		t.Fatal(err)
 	}
 	conv := m.write("conv.yaml", gpuEvaluation+"data: {dataset: npz, path: "+digits+`, array: images, divide: 16}
-model: {kind: conv, channels: [8], blocks: 1}
+model: {kind: conv, channels: [8], blocks: 1, base: gaussian}
 loss: {kind: persistent_cd}
 sampler: {kind: langevin, steps: 1, step_size: 0.001}
 tempering: {chains: 4}

@@ -261,7 +261,7 @@ func (c *Config) UsualRate() schedules.Config {
 		return c.familyRates()
 	case c.likeTorchEBM() || c.Optimizer.Kind == "sgd":
 		return schedules.Constant(1e-3)
-	case !c.hasTunedChains() && !c.hasDomain() && !c.followsPlainRecipe() && !c.CheckRecipe().IsPlain && !c.followsFieldRecipe():
+	case !c.hasTunedChains() && !c.hasDomain() && !c.followsPlainRecipe() && (!c.CheckRecipe().IsPlain || c.lacksMixtureOfImages()) && !c.followsFieldRecipe():
 	case c.numWeights() > 0:
 		start = rateOfWeights(c.numWeights()) * pick(c.classifyPhysical() == manyBodies, systemRateFactor, c.chooseRateFactor())
 	case c.Model.Kind == "mlp" || c.Model.Kind == "mixture":

@@ -107,7 +107,7 @@ func (c *Config) fillSOAP() {
 
 // hasLargerSteps reports whether the run has the larger batch of the whole recipe by default, and with it fewer steps at a higher rate.
 func (c *Config) hasLargerSteps() bool {
-	return c.CheckRecipe().Level == WholeRecipe || c.followsFieldRecipe() && !c.takesFewRows()
+	return c.CheckRecipe().Level == WholeRecipe && !c.hasImageNetwork() || c.followsFieldRecipe() && !c.takesFewRows()
 }
 
 // countChainsOfBatch returns the chains under the score prior: one for each row of a batch up to the usual number, then one for rowsPerChain.
@@ -119,11 +119,14 @@ func (c *Config) countWeightsPerRow() float64 {
 
 // chooseBudget returns the steps of a small training on real numbers.
 func (c *Config) chooseBudget() int {
-	return pick(c.hasLargerSteps(), budgetWithPrior, pick(c.transport(), usualSteps, budgetOfReals))
+	return pick(c.hasLargerSteps(), budgetWithPrior, pick(c.transport() || c.readsImages(), usualSteps, budgetOfReals))
 }
 
-// chooseRateFactor lets the rate grow with the square root of the larger batch under the score prior.
+// chooseRateFactor lets the rate grow with the square root of the larger batch under the score prior, and for a field of small images.
 func (c *Config) chooseRateFactor() float64 {
+	if c.followsFieldRecipe() && c.readsImages() && c.sizeOf(c.Data).dim <= maxMixturePixels {
+		return imageFieldRateFactor
+	}
 	return pick(c.hasLargerSteps() && c.countTermsOfNegatives() == 0, math.Sqrt(rowsPerChain), 1)
 }
 

@@ -33,7 +33,7 @@ func (c *Config) fillEarlyStopping(patience, every int, share float64) {
 
 // fillCheckScans sets the length of the ladders of a check, unless that measures the loss.
 func (c *Config) fillCheckScans(n int) {
-	if !c.Model.IsField() && !c.transport() {
+	if !c.Model.IsField() && !c.transport() && !(MatchesScoresWithoutBase(c) && c.readsImages()) {
 		fill(c, "evaluate.check_scans", &c.Evaluate.CheckScans, n)
 	}
 }

@@ -16,7 +16,12 @@ import (
 // followsFieldRecipe reports whether a new run of such a loss gets the recipe. As for an energy, the rows or the network must be the user's.
 func (c *Config) followsFieldRecipe() bool {
 	isUsers := c.Data.Path != "" || c.Model.FromFile() || c.facts.ownNetwork || c.facts.ownRows != nil
-	return c.transport() && isUsers && c.recipe != unchosen && c.facts.earlier == nil && !c.likeTorchEBM() && !c.discrete()
+	return (c.transport() || c.learnsScoresOfImages()) && isUsers && c.recipe != unchosen && c.facts.earlier == nil && !c.likeTorchEBM() && !c.discrete()
+}
+
+// learnsScoresOfImages reports whether a score matching trains a field of images, such as the transformer without an energy.
+func (c *Config) learnsScoresOfImages() bool {
+	return c.Model.IsField() && c.scores() && c.readsImages()
 }
 
 // fillField sets the scaling, the optimizer and the batch.
@@ -46,7 +51,7 @@ func (c *Config) takesFewRows() bool {
 }
 
 // fillSpread brings the rows to the spread of the noise, unless a key scales them or is in their units. It replaces the general defaults,
-// with which the rows had to be read. Images get one scale, since a pixel that hardly varies would otherwise have huge values.
+// with which the rows had to be read. Some images get one scale for all pixels, see [measurePixels].
 func (c *Config) fillSpread() {
 	d := &c.Data
 	isScaled := value(d.Standardise) || cmp.Or(value(d.Divide), 1) != 1 || value(d.Subtract) != 0
@@ -73,9 +78,10 @@ func (c *Config) fillSpread() {
 // commonScaling has the values of data.divide and data.subtract; zero for none.
 type commonScaling struct{ divide, subtract float64 }
 
-// measurePixels returns the scaling that gives the numbers of some images a mean of about 0 and a standard deviation of about 1.
+// measurePixels returns the scaling that gives the numbers of some images a mean of about 0 and a standard deviation of about 1. It is zero for
+// small images whose pixels can each have their own: none varies so little that its rare values would be huge.
 func measurePixels(d *datasets.Dataset) commonScaling {
-	const images, hundredths = 256, 100
+	const images, hundredths, maxWidthRatio = 256, 100, 50
 	numbers := readEvenly(d, min(d.N(), images))
 	mean, squares := 0.0, 0.0
 	for i, v := range numbers {
@@ -87,6 +93,10 @@ func measurePixels(d *datasets.Dataset) commonScaling {
 		return commonScaling{}
 	}
 	divide := twoDigits(math.Sqrt(squares / float64(len(numbers))))
+	each, err := models.FitGaussian(numbers, d.Dim, 1) // It gives a constant pixel a hundredth of the largest width.
+	if err == nil && d.Dim <= maxMixturePixels && maxWidthRatio*slices.Min(each.Std) > slices.Max(each.Std) {
+		return commonScaling{}
+	}
 	return commonScaling{divide, math.Round(hundredths*mean/divide) / hundredths}
 }
 
@@ -153,7 +163,7 @@ func ForOwnField(c *Config, network models.Network, rows *datasets.Dataset) *Con
 
 // WithScalingOfStart returns the experiment of such a loss for first weights that were trained on rows with a scaling, which images then keep.
 func WithScalingOfStart(c *Config, scaling datasets.Affine) *Config {
-	if !c.transport() || len(scaling.Scale) == 0 {
+	if !c.transport() && !c.learnsScoresOfImages() || len(scaling.Scale) == 0 {
 		return c
 	}
 	warm, f := c.Clone(), c.facts

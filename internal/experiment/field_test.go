@@ -31,7 +31,7 @@ func TestFieldsGetTheRecipe(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%s, %s: %v", data, set, err)
 			}
-			isScaled := pick(data == "images", value(c.Data.Divide) != 1, value(c.Data.Standardise))
+			isScaled := value(c.Data.Divide) != 1 || value(c.Data.Standardise)
 			for part, has := range map[string]bool{"scaling": isScaled, "SOAP": c.Optimizer.Kind == "soap", "average": c.Optimizer.EMA > 0, "validation": c.Train.Patience > 0} {
 				if has == c.likeTorchEBM() {
 					t.Errorf("%s, %s: %s: %t", data, set, part, has)

@@ -86,9 +86,15 @@ func (c *Config) sizeOf(data datasets.Config) dataSize {
 	data.ValidationFraction = nil
 	question, needsRange := data, c.Loss.Kind == shortRun
 	question.BlockRows, question.Copies = nil, "" // A run replaces auto by its result.
-	size := cached(c, func() dataSize { return c.readSize(data, needsRange, nil) }, question, needsRange, c.Seed, c.hasOwnNetwork())
+	read := func(probesImages bool) dataSize {
+		return cached(c, func() dataSize { return c.readSize(data, needsRange, probesImages, nil) }, question, needsRange, c.Seed, c.hasOwnNetwork(), probesImages)
+	}
+	size := read(c.hasOwnNetwork())
+	if size.image != nil && size.dim <= maxMixturePixels && c.recipe == plainRecipe && !c.transport() {
+		size = read(true)
+	}
 	if ofPotential := c.findIgnored(size); ofPotential != nil {
-		size = cached(c, func() dataSize { return c.readSize(data, needsRange, ofPotential) }, question, needsRange, c.Seed, ofPotential.Numbers())
+		size = cached(c, func() dataSize { return c.readSize(data, needsRange, true, ofPotential) }, question, needsRange, c.Seed, ofPotential.Numbers())
 	}
 	if c.hasBounds() && len(c.Model.Periodic) > 0 { // A lattice of angles is no image.
 		size.image, size.photographs = nil, nil
@@ -97,7 +103,7 @@ func (c *Config) sizeOf(data datasets.Config) dataSize {
 }
 
 // readSize reads the rows, and centres them if it gets the subspace of a potential.
-func (c *Config) readSize(data datasets.Config, needsRange bool, ofPotential *domain.Domain) (size dataSize) {
+func (c *Config) readSize(data datasets.Config, needsRange, probesImages bool, ofPotential *domain.Domain) (size dataSize) {
 	d := c.facts.ownRows
 	if d == nil {
 		var err error
@@ -113,12 +119,12 @@ func (c *Config) readSize(data datasets.Config, needsRange bool, ofPotential *do
 		d = d.Transformed(ofPotential.Wrap)
 	}
 	depth, height, width, isImage := d.Picture()
-	isImage = isImage && min(height, width) >= smallestSide
+	isImage = isImage && min(height, width) >= SmallestSide
 	size = dataSize{rows: d.N(), dim: d.Dim, values: d.Space.Values, centredBlockRows: centredBlockRows}
 	if needsRange && !d.Space.Discrete() {
 		size.low, size.high = rangeOf(d)
 	}
-	isProbed := (c.hasOwnNetwork() || !isImage && d.Gaps == nil && d.Context == nil) && d.N() > 0 && !d.Space.Discrete()
+	isProbed := (c.hasOwnNetwork() || (!isImage || probesImages) && d.Gaps == nil && d.Context == nil) && d.N() > 0 && !d.Space.Discrete()
 	if isProbed && (!isImage || d.Dim <= maxTailsDim) {
 		size.probedRows = readEvenly(d, min(d.N(), probedRows))
 		rows := readEvenly(d, flat.CountProbedRows(d.N(), d.Dim))
@@ -185,8 +191,8 @@ const maxTailsDim = 512
 // probedRows is the number of rows at which the energies of a user's network are compared with those of other points.
 const probedRows = 32
 
-// smallestSide tells images from other arrays with several axes, such as a few channels of a time series.
-const smallestSide = 8
+// SmallestSide tells images from other arrays with several axes, such as a few channels of a time series.
+const SmallestSide = 8
 
 // size returns the size of the data. Without them it is that of MNIST at 14×14, for which the defaults were measured.
 func (c *Config) size() dataSize {
@@ -241,7 +247,7 @@ func (c *Config) foundCategories() []string {
 
 // numWeights returns the number of parameters of the user's network, or of one that plain.go trains on real numbers; 0 for others, and if it is not known.
 func (c *Config) numWeights() int {
-	if c.transport() {
+	if c.transport() || c.followsFieldRecipe() {
 		return c.countFieldWeights()
 	}
 	if !c.hasOwnNetwork() && c.followsPlainRecipe() && !c.discrete() && c.sizeOf(c.Data).dim > 0 {
@@ -316,6 +322,9 @@ func probed[T any](c *Config, s dataSize, probe func(models.Energy) (T, error), 
 	section.Blend = false
 	if section.FromFile() {
 		section.Energy = "own"
+	}
+	if section.TakesImages() && section.Image == nil {
+		section.Image = s.image
 	}
 	return cached(c, func() (none T) {
 		energy := c.facts.network
@@ -395,8 +404,16 @@ func (c *Config) countTermsOfNegatives() (n int) {
 	return n
 }
 
-// networkIsStructured reports whether the user's energy is known to be a formula, or to share its layers, see [flat.IsStructured].
+// networkIsStructured reports whether the user's energy is known to be a formula or a potential.
 func (c *Config) networkIsStructured(s dataSize) bool {
+	if c.readsImages() && c.followsPlainRecipe() {
+		return c.isFormulaOfImages(s)
+	}
+	return c.probeStructure(s)
+}
+
+// probeStructure reports whether the user's energy is known to be a formula, or to share its layers, see [flat.IsStructured].
+func (c *Config) probeStructure(s dataSize) bool {
 	return probed(c, s, func(energy models.Energy) (bool, error) { return flat.IsStructured(energy, s.spread) }, "structured")
 }
 

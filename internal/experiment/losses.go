@@ -83,25 +83,6 @@ func (c *Config) fillForLoss() {
 	}
 }
 
-// fillImagesWithoutLadder gives images the parts of the recipe that need no log Z: the average of the weights, and a noise that follows their range.
-func (c *Config) fillImagesWithoutLadder() {
-	const noiseOfRange = 0.05
-	anyBase := *c // Images have none by default, so here it does not ask for the bare method.
-	anyBase.Model.Base = ""
-	if c.Data.Path == "" || c.discrete() || !anyBase.learnsWithoutLadder() || c.sizeOf(c.Data).image == nil {
-		return
-	}
-	fill(c, "optimizer.ema", &c.Optimizer.EMA, pick(c.Optimizer.Kind == "sgd", 0, ownNetworkEMA))
-	if c.Loss.Kind != "denoising_score_matching" || c.StatesNoise() || c.Loss.SigmaMin != nil || c.Loss.Levels != nil {
-		return
-	}
-	ranged := *c
-	ranged.Loss.Kind = shortRun // Only that kind reads the range.
-	if s := ranged.sizeOf(c.Data); s.low < s.high {
-		fill(c, "loss.sigma", &c.Loss.Sigma, schedules.Constant(twoDigits(noiseOfRange*(s.high-s.low))))
-	}
-}
-
 // fillTargetAccept lets the step size of chains adapt without a ladder too.
 func (c *Config) fillTargetAccept() {
 	s := samplers.Config{Kind: cmp.Or(c.Sampler.Kind, "mala")}

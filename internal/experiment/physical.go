@@ -90,7 +90,8 @@ func (c *Config) fillPhysical() {
 func (c *Config) LeavesRungsOpen() bool {
 	t := c.Tempering
 	isOpen := c.hasDefault("tempering.rungs") && !c.isGiven("tempering.betas") && c.facts.earlier == nil && !c.facts.text.isStored() && !c.facts.ownLoop
-	return isOpen && c.CheckRecipe().IsPlain && c.tempered() && t.Reference != mixtureReference && t.Ladder == "adaptive" && t.Placement == "ladder"
+	return isOpen && c.CheckRecipe().IsPlain && c.tempered() && t.Reference != mixtureReference && t.Ladder == "adaptive" && t.Placement == "ladder" &&
+		!c.lacksMixtureOfImages() // A pilot run on the host would take minutes.
 }
 
 // ChooseRungs gives a new run that [Config.LeavesRungsOpen] so many rungs, and the defaults that follow from them. 0 changes nothing. It must

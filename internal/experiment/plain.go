@@ -72,19 +72,20 @@ func (c *Config) learnsOnTemperatures() bool {
 	return c.hasTunedChains() && (t.Fresh() || t.Reference == mixtureReference) && t.Path == "linear" && !c.likeTorchEBM()
 }
 
-// followsPlainRecipe reports whether a new run gets this recipe. Images and alignments do not, since a short ladder cannot measure their log Z.
+// followsPlainRecipe reports whether a new run gets this recipe. Large images and alignments do not, since a short ladder cannot measure
+// their log Z.
 func (c *Config) followsPlainRecipe() bool {
 	if c.recipe != plainRecipe || c.facts.earlier != nil || c.Data.Aligned() || !c.suitsRecipe() {
 		return false
 	}
-	isGeneral := cmp.Or(c.Model.Kind, "mlp") == "mlp" || c.Model.IsRegistered()
-	return (c.hasOwnNetwork() || isGeneral && c.Data.Path != "") && c.sizeOf(c.Data).image == nil
+	isGeneral := cmp.Or(c.Model.Kind, "mlp") == "mlp" || c.Model.IsRegistered() || c.Model.TakesImages() && !c.Model.IsField()
+	return (c.hasOwnNetwork() || isGeneral && c.Data.Path != "") && (!c.readsImages() || c.mixtureSuitsImages())
 }
 
 // fillPlainModel sets the domain, the base, the coordinates and the ladder.
 func (c *Config) fillPlainModel() {
 	c.fillLossKind()
-	c.fillImagesWithoutLadder()
+	c.fillImagesWithoutMixture()
 	if !c.hasBuffer() && !c.followsPlainRecipe() || c.likeTorchEBM() {
 		return
 	}
@@ -102,9 +103,13 @@ func (c *Config) fillPlainModel() {
 		c.fillBlocksOfPotential()
 		c.fillTargetAccept()
 	}
+	if c.lacksMixtureOfImages() {
+		return
+	}
 	if c.CheckRecipe().IsPlain {
 		c.fillBudget(plainBudget)
 	}
+	c.fillImageNetwork()
 	switch {
 	case c.CheckRecipe().Level == WholeRecipe && !c.facts.ownLoop:
 		c.fillDense()
@@ -112,9 +117,9 @@ func (c *Config) fillPlainModel() {
 		c.fillWeightDecay()
 	}
 	// The penalty grows with the square of a system's size, and a physical energy has no bias to absorb it. Chains without an accept test
-	// and those of images keep it, since they may not follow the energy.
+	// and those of large images keep it, since they may not follow the energy.
 	exact := samplers.Config{Kind: c.Sampler.Kind, Test: c.Sampler.Test}.WithDefaults().Adjusted()
-	if exact && (c.hasOwnNetwork() || c.CheckRecipe().IsPlain) && c.sizeOf(c.Data).image == nil {
+	if exact && (c.hasOwnNetwork() || c.CheckRecipe().IsPlain) && (c.followsPlainRecipe() || !c.readsImages()) {
 		fill(c, "loss.energy_penalty", &c.Loss.EnergyPenalty, 0)
 	}
 }
@@ -178,7 +183,7 @@ func (c *Config) fillBase() {
 	}
 	// The rows decide whether a dense network keeps a fitted base. A stated Gaussian may be meant as a prior.
 	start := c.facts.startBase
-	if value(c.Train.Whiten) && ((start == mixtureBase || start == studentBase) && c.Model.Base == start || start == gaussianBase && c.Model.Base == "") {
+	if value(c.Train.Whiten) && !c.lacksMixtureOfImages() && ((start == mixtureBase || start == studentBase) && c.Model.Base == start || start == gaussianBase && c.Model.Base == "") {
 		fill(c, "train.warm_base", &c.Train.WarmBase, "auto")
 	}
 	// A formula could not undo a narrow Gaussian as its base.
@@ -225,14 +230,14 @@ func (c *Config) chooseBase(kind networkKind) string {
 
 func (s dataSize) hasFewRows() bool { return s.countEffectiveRows() <= max(fewRows, rowsPerDim*s.dim) }
 
-// fillReference makes the mixture the reference of an energy that learns rows from a file, or of a user's network. Images keep their
+// fillReference makes the mixture the reference of an energy that learns rows from a file, or of a user's network. Large images keep their
 // Gaussian, and so do hard cores, in which the draws of any mixture lie, and formulas and potentials on a domain. docs/decisions/050-mixture-reference.md has the reasons.
 func (c *Config) fillReference() {
 	t := &c.Tempering
 	if c.CheckRecipe().Level == NoRecipe || c.hasDefault("tempering.betas") || c.facts.keepsGaussian || !c.hasOwnNetwork() && c.Data.Path == "" {
 		return
 	}
-	if s := c.sizeOf(c.Data); s.dim == 0 || s.image != nil {
+	if c.sizeOf(c.Data).dim == 0 || c.readsImages() && !c.followsPlainRecipe() {
 		return
 	}
 	if isConfined := c.hasDomain() || len(c.Sampler.Box) > 0; isConfined && (c.classifyNetwork() != denseNetwork || c.sizeOf(c.Data).isOfPotential()) {
@@ -256,10 +261,13 @@ func (c *Config) usualLength() int {
 	if c.discrete() {
 		return budgetOfSites
 	}
+	rows, weights := c.sizeOf(c.Data).countEffectiveRows(), c.numWeights()
+	if c.hasImageNetwork() {
+		return c.limitImageLength(pick(c.runsLongChains(), shortestBudget, growLength(c.chooseBudget(), rows, weights)))
+	}
 	if c.runsLongChains() {
 		return shortestBudget
 	}
-	rows, weights := c.sizeOf(c.Data).countEffectiveRows(), c.numWeights()
 	// With more weights than rows, a network under the prior memorises them sooner than the checks notice.
 	if excess := c.countWeightsPerRow() / usefulWeightsPerRow; c.hasLargerSteps() && excess > 1 {
 		longest := growLength(budgetWithPrior, rows, int(usefulWeightsPerRow*float64(rows)))
@@ -271,6 +279,7 @@ func (c *Config) usualLength() int {
 // fillPlainTraining sets the chain steps, the optimizer and the validation.
 func (c *Config) fillPlainTraining() {
 	if !c.followsPlainRecipe() || c.ownUnits() {
+		c.fillImageValidationByLoss()
 		return
 	}
 	c.fillScans()
@@ -329,6 +338,9 @@ func (c *Config) fillValidation(s dataSize) {
 	every := min(max(c.Train.Steps, c.shrinkLength(c.usualLength()))/checksOfBudget, (ofPasses/roundedTo+1)*roundedTo)
 	if c.transport() { // A check of the loss is cheap, so a short training has several too.
 		every = min(every, max(roundedTo, c.stepsBetween(checksOfShort, every)))
+	}
+	if c.hasImageNetwork() {
+		every = max(every, minImageStepsPerCheck)
 	}
 	patience := patienceOfBudget
 	if asked := c.Evaluate.Every; asked > 0 { // More frequent checks must not end the training sooner.

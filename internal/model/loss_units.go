@@ -3,6 +3,7 @@ package model
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"gonum.org/v1/gonum/stat"
 
@@ -31,6 +32,9 @@ func (wh whitener) whitenLoss() error {
 	}
 	q, in := m.fittedMixture(), m.coordinates
 	if q == nil {
+		if wh.readsImages() { // A pixel that hardly varies would otherwise get no noise.
+			columns.Std = slices.Repeat([]float64{whiten.PoolPixels(columns).Std}, len(columns.Std))
+		}
 		q, in = toMixture(&columns), domain.Coordinates{}
 	}
 	loss := &whiten.Loss{Loss: m.data.Loss, Frame: whiten.NewFrame(q, in, cmp.Or(findTemperature(m.data.Loss), 1))}

@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -49,9 +50,24 @@ func (m *Model) measureSpread() *flat.Spread {
 // probeLayersLater lets [whitener.denseLayers] probe a network once. One that Go cannot evaluate has no known layers.
 func (wh whitener) probeLayersLater(network models.Energy) {
 	wh.model.findLayers = sync.OnceValue(func() whiten.Layers {
-		layers, _ := whiten.FindLayers(network, wh.model.measureSpread())
+		var layers whiten.Layers
+		if !wh.hasImageKind() {
+			layers, _ = whiten.FindLayers(network, wh.model.measureSpread())
+		}
+		if columns, err := wh.model.gaussian(1); layers == nil && err == nil && wh.readsImages() {
+			layers, _ = whiten.FindKernel(network, whiten.PoolPixels(columns))
+		}
 		return layers
 	})
+}
+
+// hasImageKind reports whether the network is a built-in one of images.
+func (wh whitener) hasImageKind() bool { return !wh.model.Own && wh.model.Config.Model.TakesImages() }
+
+// readsImages reports whether the defaults take the rows for images.
+func (wh whitener) readsImages() bool {
+	_, height, width, isImage := wh.model.Data.Picture()
+	return wh.hasImageKind() || isImage && min(height, width) >= experiment.SmallestSide
 }
 
 // denseLayers returns the layers that a training whitens.
@@ -114,25 +130,34 @@ func CodeOfFirstWeights(note string) string {
 
 // repairFirstWeights returns other first weights [P], with a note, for a dense network whose first layers do not suit the units of the
 // rows. It returns nil for all others, and for one that has learnt to live with that: it explains the rows, or it has loss terms, by whose
-// measure it may be trained.
+// measure it may be trained. A built-in network of images always gets them, without a note.
 func (wh whitener) repairFirstWeights() (repaired []float32, notes []string) {
 	m := wh.model
 	if len(m.Config.Loss.Terms) > 0 || wh.denseLayers() == nil {
 		return nil, nil
 	}
-	rows := m.readProbedRows()
 	theta := models.InitParams(m.Network, m.Config.Seed)
-	if wh.denseLayers().MeasureMismatch(m.Network, theta, rows) <= whiten.MaxMismatch {
-		return nil, nil
+	if !wh.hasImageKind() {
+		rows := m.readProbedRows()
+		if wh.denseLayers().MeasureMismatch(m.Network, theta, rows) <= whiten.MaxMismatch || wh.explainsRows(theta, rows) {
+			return nil, nil
+		}
+		notes = []string{repairNote}
+	}
+	wh.preconditioner().MapWeights(theta)
+	return backend.To32(theta), notes
+}
+
+// explainsRows reports whether the network with the weights theta is known to have learnt something about rows [n·dim].
+func (wh whitener) explainsRows(theta, rows []float64) bool {
+	if wh.denseLayers().HasKernel() { // Wider draws would differ in their contrast, which random kernels measure too.
+		prefers, _ := whiten.PrefersImages(wh.model.Network.(models.Energy), theta, rows)
+		return prefers
 	}
 	q, in := wh.describeRows()
 	wide := *q
 	wide.Widths = floats.ScaleTo(slices.Clone(wide.Widths), 2, wide.Widths)
-	if m.measureGain(theta, rows, &wide, in) > negligibleNats {
-		return nil, nil
-	}
-	wh.preconditioner().MapWeights(theta)
-	return backend.To32(theta), []string{repairNote}
+	return wh.model.measureGain(theta, rows, &wide, in) > negligibleNats
 }
 
 // measureGain returns by how many nats the network with the weights theta raises the mean log-likelihood of rows [n·dim] under a mixture

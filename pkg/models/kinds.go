@@ -81,7 +81,7 @@ var (
 var (
 	periodicParam = KindParam{Key: "periodic", Doc: "coordinates whose two bounds are the same point, such as angles: their positions from 0, their names, or \"*\" for all", Default: "none"}
 	blendParam    = KindParam{Key: "blend", Doc: "for a dense network on the base flat or student, with the energy E: the trained model is β·E − (1 − β)·log q, for the large mixture q and a β that held-out rows choose; the training stays the same, so a finished run can change it", Default: "true with base: student, else false"}
-	subspaceParam = KindParam{Key: "subspace", Doc: "if the rows lie in a linear subspace, as centred particles do, the model is a density within it", Default: "true for your own network and for mlp on an array, unless model.base is set and neither flat nor student"}
+	subspaceParam = KindParam{Key: "subspace", Doc: "if the rows lie in a linear subspace, as centred particles do, the model is a density within it", Default: "true for your own network, for mlp on an array and for energies of small images, unless model.base is set and neither flat nor student"}
 )
 
 // builtIn are the kinds of this package.
@@ -151,6 +151,7 @@ func builtIn() []Kind {
 				option("blocks", "residual blocks a stage", 1),
 				option("activation", activation, "silu"),
 				option("spectral_norm", "divide every kernel, as a matrix [out, in·3·3], by its largest singular value", false),
+				subspaceParam, blendParam,
 			}, Traits{New: Config.makeConv}},
 		{"experts", "A bounded field of experts that corrects a scale mixture of small images with the noise tempering.sigma_min. It is the default for photographs and fields of up to 256 numbers.",
 			"bound·tanh(g/bound), g an MLP of log(1 + u²) for linear responses u of the image and of its 3×3 patches",
@@ -198,7 +199,7 @@ func builtIn() []Kind {
 				option("head_depth", "further blocks of that width", 0),
 				{Key: "head_num_heads", Doc: "heads of those blocks", Default: "num_heads"},
 				option("pos_embed", "how tokens know their place, one of "+strings.Join(posEmbeds(), ", "), "sincos"),
-				timeScale, frequencies, classes, energy,
+				timeScale, frequencies, classes, energy, subspaceParam, blendParam,
 			}, Traits{New: Config.makeTransformer, Field: true, Labels: true}},
 		{"time_mlp", "A perceptron that time and label steer: a field.", "head(blocks(x, T(t) + Y(y))), or a perceptron on [x, T(t) + Y(y)]",
 			torchEBM + "TimeConditionedMLP", []KindParam{

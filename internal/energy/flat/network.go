@@ -227,6 +227,15 @@ func IsStructured(network models.Energy, rows *Spread) (is bool, err error) {
 	return isQuadratic(listViews(network, rows))
 }
 
+// IsFormula reports whether a network has fewer weights than coordinates, or is at most quadratic in these or in the state. Its arguments and
+// errors are those of [IsStructured].
+func IsFormula(network models.Energy, rows *Spread) (bool, error) {
+	if models.NumParams(network) < network.Dim() {
+		return true, nil
+	}
+	return isQuadratic(listViews(network, rows))
+}
+
 // isQuadratic reports whether an energy is a polynomial of at most the second degree in its states, as that of a Gaussian is, or in its weights,
 // as that of an exponential family is. It takes third differences along random lines. These must vanish in one view, and in all be no larger
 // than rounding explains.

@@ -22,7 +22,7 @@ const (
 	tolerance = 1e-3
 )
 
-// Layers are the dense layers that read the state.
+// Layers are the dense layers or kernels that read the state.
 type Layers []Layer
 
 // Layer is a dense layer whose inputs include u = scale·x + shift, for the state x.
@@ -33,6 +33,10 @@ type Layer struct {
 	offset        int       // of u among the inputs
 	scale, shift  []float64 // [dim]
 	stopped       []int     // the units whose weights get no gradient
+
+	// For a kernel, whose scale and shift are [inputs]: its images, and the parameters that scale the energy, see [Layer.findOutputs].
+	pixels  *Pixels
+	outputs []int
 }
 
 // probe has the gradient of the energy for each parameter at a state.
@@ -44,12 +48,17 @@ type probe struct {
 // FindLayers probes a network for rows with a spread, which may be nil. Frozen and normalised matrices are not found. An error says that Go
 // cannot evaluate the network.
 func FindLayers(network models.Energy, rows *flat.Spread) (Layers, error) {
-	found, err := findLayersAt(network, nil)
+	return probeTwice(network, rows, findLayersAt)
+}
+
+// probeTwice returns the layers that find sees at standard normal states, or else at the rows.
+func probeTwice(network models.Energy, rows *flat.Spread, find func(models.Energy, *flat.Spread) (Layers, error)) (Layers, error) {
+	found, err := find(network, nil)
 	if err != nil || rows == nil || found != nil && !slices.ContainsFunc(found, Layer.scalesState) {
 		return found, err
 	}
 	// Far from the rows, rounding blurs or hides a network's own scaling.
-	if atRows, err := findLayersAt(network, rows); atRows != nil || err != nil {
+	if atRows, err := find(network, rows); atRows != nil || err != nil {
 		return atRows, err
 	}
 	return found, nil

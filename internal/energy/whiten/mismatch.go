@@ -25,17 +25,17 @@ func (ls Layers) MeasureMismatch(network models.Network, theta, rows []float64) 
 		return 0
 	}
 	params := splitParams(network, theta)
-	widths := flat.MeasureSpread(rows, network.Dim()).Width
 	l := slices.MaxFunc(ls, func(a, b Layer) int { return a.units - b.units })
+	if l.pixels != nil {
+		return l.measureKernelMismatch(params)
+	}
+	widths := flat.MeasureSpread(rows, network.Dim()).Width
 	return max(l.measureSaturation(params, rows), math.Sqrt(l.measureInsensitivity(params, widths)))
 }
 
 // measureSaturation returns the root mean square of the outputs at a median one of the rows [n·dim], over that for which the layer was made.
 func (l Layer) measureSaturation(params [][]float64, rows []float64) float64 {
-	biases := make([]float64, l.units)
-	if l.bias != noParam {
-		biases = params[l.bias]
-	}
+	biases := l.readBiases(params)
 	var weights [][]float64
 	for unit := range l.units {
 		weights = append(weights, l.readRow(params, unit))
@@ -49,19 +49,31 @@ func (l Layer) measureSaturation(params [][]float64, rows []float64) float64 {
 		}
 		sizes = append(sizes, measureRMS(outputs))
 	}
+	return l.compareWithDesign(params, stats.Median(sizes))
+}
 
+// readBiases returns those of the units, [units].
+func (l Layer) readBiases(params [][]float64) []float64 {
+	if l.bias == noParam {
+		return make([]float64, l.units)
+	}
+	return params[l.bias]
+}
+
+// compareWithDesign returns a root mean square of the outputs over that for which the layer was made.
+func (l Layer) compareWithDesign(params [][]float64, size float64) float64 {
 	// Initialisers draw no biases that are larger than the weights. A training on large numbers leaves such a layer.
 	const byChance = 2
 	columns := l.measureColumns(params)
-	bias := measureRMS(biases)
+	bias := measureRMS(l.readBiases(params))
 	adaptation := 1.0
-	for _, size := range columns {
-		if size > 0 {
-			adaptation = max(adaptation, bias/size/byChance)
+	for _, column := range columns {
+		if column > 0 {
+			adaptation = max(adaptation, bias/column/byChance)
 		}
 	}
 	atStandardInputs := math.Hypot(floats.Norm(columns, 2), bias)
-	return stats.Median(sizes) / max(1, atStandardInputs) / adaptation
+	return size / max(1, atStandardInputs) / adaptation
 }
 
 // measureInsensitivity returns the largest factor by which a column moves the outputs less than a standard normal one would, and less than

@@ -1,7 +1,7 @@
 // Package whiten lets an optimizer train the dense layers that read a state as if the state were whitened. A layer h = Wx + b equals
 // h = Vz + c for z = A(x − μ), with W = VA and b = c − Wμ. The optimizer gets the gradient for V and c, and its step is mapped back. The
 // parameters therefore stay in the user's units, and no energy, term or file changes. This is the first layer of Desjardins et al. (2015),
-// "Natural Neural Networks".
+// "Natural Neural Networks". The first kernel of a network of images is standardised in the same way.
 //
 //	layers, err := whiten.FindLayers(network, spread)
 //	p := whiten.New(network, layers, mean, matrix)
@@ -32,10 +32,15 @@ type whitenedLayer struct {
 	matrix []float64 // [dim·dim], or the diagonal [dim]
 }
 
-// New returns the preconditioner for states that a mean [dim] and a matrix whiten, which is [dim·dim] or its diagonal [dim].
+// New returns the preconditioner for states that a mean [dim] and a matrix whiten, which is [dim·dim] or its diagonal [dim]. A kernel
+// follows its own [Pixels].
 func New(network models.Network, layers []Layer, mean, matrix []float64) *Preconditioner {
 	p := &Preconditioner{network: network}
 	for _, layer := range layers {
+		mean, matrix := mean, matrix
+		if pixels := layer.pixels; pixels != nil {
+			mean, matrix = slices.Repeat([]float64{pixels.Mean}, layer.inputs), slices.Repeat([]float64{1 / pixels.Std}, layer.inputs)
+		}
 		l := whitenedLayer{Layer: layer, mean: layer.mapState(mean), matrix: slices.Clone(matrix)}
 		for row := range slices.Chunk(l.matrix, len(mean)) {
 			floats.Div(row, layer.scale)
@@ -109,6 +114,9 @@ func (p *Preconditioner) MapStep(step *Node) *Node {
 func (p *Preconditioner) MapWeights(theta []float64) {
 	params := splitParams(p.network, theta)
 	for _, l := range p.layers {
+		for _, i := range l.outputs {
+			floats.Scale(l.matrix[0], params[i])
+		}
 		for unit := range l.units {
 			if slices.Contains(l.stopped, unit) {
 				continue
@@ -148,7 +156,14 @@ func (p *Preconditioner) mapLayers(vector *Node, convert func(l whitenedLayer, w
 			}
 			return matrix
 		}
-		all := orient(pieces[l.weight])
+		for _, i := range l.outputs {
+			pieces[i] = MulScalar(pieces[i], l.matrix[0])
+		}
+		sides := []int{l.units, l.inputs}
+		if l.transposed {
+			slices.Reverse(sides)
+		}
+		all := orient(Reshape(pieces[l.weight], sides...))
 		columns := func(from, to int) []*Node {
 			if from == to {
 				return nil
