@@ -46,7 +46,7 @@ func (e Evaluator) addValidation(ctx context.Context, b *backend.Backend, w mode
 // findValidationRows returns the validation rows, or for a toy distribution a fresh draw; nil if there are none.
 func (e Evaluator) findValidationRows() (*datasets.Dataset, error) {
 	const maxDrawn = 5000
-	if e.Data.Validation != nil || e.RowsSeen() != "" {
+	if e.RowsSeen() != "" {
 		return e.Data.Validation, nil
 	}
 	toy := e.Config.Data.WithDefaults()

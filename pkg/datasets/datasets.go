@@ -24,6 +24,7 @@ package datasets
 
 import (
 	"fmt"
+	"math"
 	"os"
 	"slices"
 
@@ -344,7 +345,7 @@ func open(cfg Config, seed uint64, baseDir string, view View) (train, test *Data
 	return train, test, nil
 }
 
-// drawSets makes the training and the test set of a toy distribution.
+// drawSets makes the training, the validation and the test set of a toy distribution.
 func drawSets(cfg Config, seed uint64) (train, test *Dataset) {
 	n := 0
 	switch {
@@ -362,12 +363,18 @@ func drawSets(cfg Config, seed uint64) (train, test *Dataset) {
 		return &Dataset{Name: cfg.Dataset, Dim: dim, Rows: rows, Labels: labels, Shape: []int{dim}, Law: distribution}
 	}
 	train, test = made(0, n), made(1, *cfg.TestSamples)
+	if share := cfg.ValidationFraction; share != nil && *share > 0 {
+		train.Validation = made(2, int(math.Ceil(*share*float64(n))))
+	}
 	if scale := cfg.kind().scale; scale != nil {
-		// The test set is scaled like the training set, so that both follow one distribution.
-		train.Affine = scale(train.Rows)
-		test.Affine = train.Affine
-		train.apply(train.Rows)
-		test.apply(test.Rows)
+		// All sets are scaled like the training set, so that they follow one distribution.
+		scaling := scale(train.Rows)
+		for _, d := range []*Dataset{train, train.Validation, test} {
+			if d != nil {
+				d.Affine = scaling
+				d.apply(d.Rows)
+			}
+		}
 	}
 	return train, test
 }

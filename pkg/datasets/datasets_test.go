@@ -154,7 +154,7 @@ func TestValidate(t *testing.T) {
 		{"a mass of zero", Config{Dataset: "mixture", Means: [][]float64{{0}, {1}}, Weights: []float64{1, 0}}, "weights: [1 0], want positive numbers"},
 		{"masses and no width", Config{Dataset: "mixture", Means: [][]float64{{0}, {1}}, Weights: []float64{1}, Std: new(0.0)},
 			"std: 0, want a finite number above 0\nweights: 1 numbers, want 2 as there are means"},
-		{"another set's key", Config{Dataset: "two_moons", Components: new(3)}, "components: not a key of dataset two_moons, want one of samples, noise, test_samples, seed"},
+		{"another set's key", Config{Dataset: "two_moons", Components: new(3)}, "components: not a key of dataset two_moons, want one of samples, noise, test_samples, validation_fraction, seed"},
 		{"samples of a grid", Config{Dataset: "grid", Samples: new(100)}, "samples: not a key of dataset grid"},
 		{"no path", Config{Dataset: "npz"}, "path: missing, want a file name"},
 		{"labels of npy", Config{Dataset: "npy", Path: "x.npy", Labels: "y"}, "labels: not a key of dataset npy"},
@@ -282,5 +282,25 @@ func TestDigits(t *testing.T) {
 		if d := v - whole.Rows[i]; d < -1e-9 || d > 1 {
 			t.Fatalf("number %d: %g from the file became %g, want it raised by less than 1", i, whole.Rows[i], v)
 		}
+	}
+}
+
+func TestAToySetDrawsItsValidationRowsBesideTheOthers(t *testing.T) {
+	cfg := Config{Dataset: "swiss_roll", Samples: new(200), TestSamples: new(100)}
+	wantTrain, wantTest, err := Load(cfg, 1, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg.ValidationFraction = new(0.5)
+	train, test, err := Load(cfg, 1, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !slices.Equal(train.Rows, wantTrain.Rows) || !slices.Equal(test.Rows, wantTest.Rows) {
+		t.Error("the validation rows have changed the training or the test rows")
+	}
+	// Unscaled, the roll reaches 28.
+	if v := train.Validation; v.N() != 100 || slices.Equal(v.Rows, test.Rows) || slices.Max(v.Rows) > 2 {
+		t.Errorf("validation rows %v, want 100 others in the scaling of the training rows", v.Rows)
 	}
 }

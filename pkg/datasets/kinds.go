@@ -137,7 +137,9 @@ func FileParams(what string, own ...Param) []Param {
 func builtIn() []Kind {
 	toy := func(minSamples int, more ...Param) []Param {
 		head := []Param{count("samples", 2000, minSamples, maxRows, "training rows")}
-		return append(append(head, more...), count("test_samples", 20000, 0, maxRows, "rows of the test set, a fresh draw"), seedParam)
+		return append(append(head, more...), count("test_samples", 20000, 0, maxRows, "rows of the test set, a fresh draw"),
+			Param{Key: "validation_fraction", Want: validationParam.Want, valid: isShare,
+				Doc: "rows for the decisions of train.patience, as a share of the training rows; a fresh draw too. Without any, the test rows decide"}, seedParam)
 	}
 	noise := func(def float64) Param {
 		return number("noise", def, 0, false, "standard deviation σ of the normal noise added to both coordinates")
