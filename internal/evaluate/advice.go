@@ -20,7 +20,7 @@ func (e Evaluator) AddTroubles(ev *Evaluation, lasting []progress.Trouble) {
 	e.advise(ev)
 }
 
-// AddRate adds how far the learning rate was lowered during a training with the given records, and whether its held-out loss still fell.
+// AddRate adds how far the learning rate was lowered during a training with the given records, and whether held-out rows still gained.
 // [Evaluator.AddTroubles] must follow.
 func AddRate(ev *Evaluation, records []runlog.Record) {
 	ev.lossTrend = findLossTrend(records)
@@ -168,17 +168,7 @@ func (e Evaluator) moreLearning(ev *Evaluation) remedies {
 	if r := e.insteadOfMoreSteps(ev); r != nil {
 		return r
 	}
-	// Validation has rejected the last weights, or has ended the training at one of its checks.
-	if c.Train.KeepLatest && ev.Kept != nil && (*ev.Kept < ev.Step || ev.Step < e.Steps && ev.Step%max(1, c.Evaluate.Every) == 0) {
-		return remedies{advice.Say("more rows than %d", e.Data.N()), advice.Say("another network, since further steps did not make held-out rows more likely")}
-	}
-	if r := e.unlessRowsStillGain(ev); r != nil {
-		return r
-	}
-	r := remedies{advice.More("train.steps", e.Steps)}
-	if c.Train.Epochs > 0 {
-		r[0] = advice.More("train.epochs", c.Train.Epochs)
-	}
+	r := remedies{e.moreSteps()}
 	r.when(c.Optimizer.LR.Kind == "constant", advice.Say("an optimizer.lr that falls over the run, as the default does").After(" and "))
 	larger := "wider layers"
 	if _, coupling := e.Network.(models.Coupling); coupling {

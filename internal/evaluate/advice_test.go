@@ -29,7 +29,7 @@ func TestAdvice(t *testing.T) {
 		want []string
 	}{
 		{"nothing", Evaluation{Estimates: []Estimate{{Name: "Gaussian mixture", NLL: 5, Better: new(-0.1), StdErr: new(0.01)}}}, nil},
-		{"a mixture is better", Evaluation{Estimates: []Estimate{
+		{"a mixture is better", Evaluation{lossTrend: trendFalling, Estimates: []Estimate{
 			{Name: "kernel density estimate", NLL: 5.2, Better: new(0.2), StdErr: new(0.01)},
 			{Name: "Gaussian mixture", Setting: "4 components", NLL: 5, Better: new(0.4), StdErr: new(0.01)}}},
 			[]string{"A Gaussian mixture (4 components) explains the test rows better by 0.400 ± 0.010 nats: use more train.steps than 30"}},
@@ -50,6 +50,27 @@ func TestAdvice(t *testing.T) {
 		for i, want := range tc.want {
 			if !strings.HasPrefix(got[i], want) {
 				t.Errorf("%s: %q, want it to begin with %q", tc.name, got[i], want)
+			}
+		}
+	}
+}
+
+func TestMoreStepsAreAdvisedOnlyIfHeldOutRowsGain(t *testing.T) {
+	t.Parallel()
+	for name, text := range map[string]string{"an energy": modeltest.Small, "a field": modeltest.SmallField} {
+		e := New(modeltest.Build(t, text))
+		for _, ev := range []*Evaluation{
+			{Step: 30, lossTrend: trendFalling},
+			{Step: 30, lossTrend: trendFalling, Kept: new(20)},
+			{Step: 30, lossTrend: trendLevel},
+			{Step: 30},
+		} {
+			gains := ev.lossTrend == trendFalling && ev.Kept == nil
+			for i, r := range []remedies{e.moreLearning(ev), e.confineSamples(ev)} {
+				want := gains && (i == 0 || e.Field() != nil)
+				if got := (advice.Finding{Remedies: r}).String(); len(r) == 0 || strings.Contains(got, "train.steps") != want {
+					t.Errorf("%s with the trend %d: %q, want more steps: %t", name, ev.lossTrend, got, want)
+				}
 			}
 		}
 	}

@@ -38,12 +38,14 @@ func TestTheTrendOfAHeldOutLoss(t *testing.T) {
 		trendLevel:   {{2, 1.5, 1.499, 1.498}, {2, 1.5, 1.6, 1.7}, {2, 1.5, 1.2, 1.4}},
 	} {
 		for _, curve := range curves {
-			var records []runlog.Record
-			for i, loss := range curve {
-				records = append(records, runlog.Record{Step: 100 * (i + 1), Values: []runlog.Value{{Key: LossKey, Number: loss}}})
-			}
-			if got := findLossTrend(records); got != want {
-				t.Errorf("%v: trend %d, want %d", curve, got, want)
+			for _, key := range []string{LossKey, NLLKey} {
+				var records []runlog.Record
+				for i, loss := range curve {
+					records = append(records, runlog.Record{Step: 100 * (i + 1), Values: []runlog.Value{{Key: key, Number: loss}}})
+				}
+				if got := findLossTrend(records); got != want {
+					t.Errorf("%s %v: trend %d, want %d", key, curve, got, want)
+				}
 			}
 		}
 	}

@@ -13,6 +13,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file tells whether a training has ended while it still improved. Every curve is flat where the learning rate ends, so it compares
@@ -123,17 +125,105 @@ func (e Evaluator) stillImproving(ev *Evaluation) (none advice.Finding) {
 		g.Nats, g.StdErr, g.Since, ev.Step).With(". To continue it, train again with ", longer)
 }
 
-// unlessRowsStillGain returns the remedies that replace more steps of a plain energy; nil if held-out rows still gain, or are generated.
-func (e Evaluator) unlessRowsStillGain(ev *Evaluation) remedies {
-	const checks, negligibleGain = 12, 0.01
-	c, g := e.Config, ev.LateGain
-	switch {
-	case g != nil && g.Nats > g.StdErr && (g.Nats > negligibleGain || ev.Step <= shortSteps):
-		return nil
-	case g != nil:
-		return remedies{advice.Say("more rows than %d", e.Data.N()), advice.Say("another network, since the second half of the training hardly made held-out rows more likely")}
-	case e.Kind() == model.Plain && c.Data.Path != "" && c.Train.Patience == 0 && !e.NoLaw && !e.HasShortRunLoss():
-		return remedies{advice.Set("evaluate.every", max(1, ev.Step/checks)).Explain("which shows whether held-out rows still gain")}
+// A lossTrend says what the loss or the NLL of held-out rows did in the second half of a training.
+type lossTrend int
+
+const (
+	trendUnknown lossTrend = iota
+	trendFalling
+	trendLevel // or rising
+)
+
+// readCheck returns the loss or the NLL of held-out rows in a record, and the least fall from there that is worth more steps.
+func readCheck(rec runlog.Record) (loss, margin float64, isCheck bool) {
+	const worthwhileShare = 0.01 // of a field's loss, most of which no field can remove
+	if loss, isCheck = rec.Number(LossKey); isCheck {
+		return loss, worthwhileShare * math.Abs(loss), true
 	}
-	return nil
+	loss, isCheck = rec.Number(NLLKey)
+	margin = minGainOfShort
+	if stdErr, has := rec.Number(logZStdErrKey); has {
+		margin = max(margin, 2*math.Sqrt2*stdErr)
+	}
+	return loss, margin, isCheck
+}
+
+// findLossTrend compares the last check of a training with the latest one of its first half. The untrained weights show nothing.
+func findLossTrend(records []runlog.Record) lossTrend {
+	lastStep, last, lowest := -1, 0.0, math.Inf(1)
+	for _, rec := range slices.Backward(records) {
+		loss, margin, isCheck := readCheck(rec)
+		switch {
+		case !isCheck || rec.Step == 0:
+			continue
+		case lastStep < 0:
+			lastStep, last = rec.Step, loss
+		case 2*rec.Step <= lastStep:
+			if last < loss-margin && last < lowest+margin {
+				return trendFalling
+			}
+			return trendLevel
+		}
+		lowest = min(lowest, loss)
+	}
+	return trendUnknown
+}
+
+// findGainTrend returns what held-out rows say of further steps: by [Evaluation.LateGain], or else by the checks of the training.
+func (e Evaluator) findGainTrend(ev *Evaluation) lossTrend {
+	const negligibleGain = 0.01
+	c, g := e.Config, ev.LateGain
+	hasStopped := c.Train.KeepLatest && ev.Step < e.Steps && ev.Step%max(1, c.Evaluate.Every) == 0
+	switch {
+	case ev.Kept != nil && (*ev.Kept < ev.Step || hasStopped): // Validation has rejected the last weights, or has ended the training.
+		return trendLevel
+	case g == nil && ev.lossTrend == trendUnknown && c.Train.Patience > 0 && ev.Step < c.Evaluate.Every:
+		return trendFalling // It was cut short before its first check, and the checks will end a longer one in time.
+	case g == nil:
+		return ev.lossTrend
+	case g.Nats > g.StdErr && (g.Nats > negligibleGain || ev.Step <= shortSteps):
+		return trendFalling
+	}
+	return trendLevel
+}
+
+// insteadOfMoreSteps returns the remedies for a poor model whose held-out rows are not known to gain from more steps; else nil. All advice
+// to train longer asks it first.
+func (e Evaluator) insteadOfMoreSteps(ev *Evaluation) (r remedies) {
+	const checks = 12
+	c, trend := e.Config, e.findGainTrend(ev)
+	if trend == trendFalling {
+		return nil
+	}
+	r.when(c.Loss.Teaches() == losses.Descent && c.Loss.Coupling.Kind == "independent", advice.Set("loss.coupling", "exact_ot").Explain("whose paths seldom cross"))
+	r.when(c.Loss.Kind == "persistent_cd" && c.CheckRecipe().IsPlain && c.Tempering.Reference != "mixture",
+		advice.Set("loss.kind", "parallel_tempering_cd").Explain("whose chains pass between modes"))
+	moreRows := advice.Say("more rows than %d", e.Data.N())
+	if trend == trendLevel {
+		return append(r, moreRows, advice.Say("another network, since further steps hardly helped on held-out rows"))
+	}
+	canCheck := model.IsValidatedByLoss(e.Model) || e.recipe().whyNoLikelihood() == ""
+	if every := max(1, ev.Step/checks); canCheck && (c.Evaluate.Every == 0 || c.Evaluate.Every > max(every, ev.Step/2)) {
+		return append(r, advice.Set("evaluate.every", every).Explain("which shows whether held-out rows still gain"))
+	}
+	return append(r, moreRows, advice.Say("another network"))
+}
+
+// confineSamples returns the remedies for samples that leave the data. Those of a flow or of noise levels do so if it has learnt too little.
+func (e Evaluator) confineSamples(ev *Evaluation) remedies {
+	c := e.Config
+	if !c.Sampler.IsFlow() && c.Tempering.Path != tempering.PathNoise {
+		return confining(c)
+	}
+	if instead := e.insteadOfMoreSteps(ev); instead != nil {
+		return append(confining(c), instead...)
+	}
+	return append(remedies{e.moreSteps()}, confining(c)...)
+}
+
+func (e Evaluator) moreSteps() advice.Remedy {
+	if epochs := e.Config.Train.Epochs; epochs > 0 {
+		return advice.More("train.epochs", epochs)
+	}
+	return advice.More("train.steps", e.Steps)
 }

@@ -62,16 +62,12 @@ func confining(c *experiment.Config) remedies {
 		return remedies{progress.LowerRate(0)}
 	}
 	r := remedies{progress.LowerRate(c.Optimizer.LR.Start)}
-	s, moreSteps := c.Sampler, advice.Larger("train.steps", 2*float64(c.Train.Steps)).Say("more {}")
+	s := c.Sampler
 	switch {
-	case !realStates(c):
-		return r
 	case s.IsFlow() && s.Duration != nil:
-		return remedies{moreSteps, less("sampler.duration", *s.Duration).Say("a shorter {} than %g", *s.Duration)}
-	case s.IsFlow():
-		return remedies{moreSteps}
-	case c.Tempering.Path == tempering.PathNoise:
-		return append(r, moreSteps)
+		return remedies{less("sampler.duration", *s.Duration).Say("a shorter {} than %g", *s.Duration)}
+	case !realStates(c), s.IsFlow(), c.Tempering.Path == tempering.PathNoise:
+		return r
 	case c.Loss.Kind == "energy_matching":
 		return remedies{advice.Set("sampler.kind", "flow").Explain("which follows the paths that the loss trains")}
 	}

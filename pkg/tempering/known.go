@@ -136,7 +136,7 @@ func (r *Round) otherStarts() []advice.Finding {
 	remedies := []advice.Remedy{advice.Say("use a reference that covers both places; Kelvin fits one to your own energy if it is given none")}
 	switch {
 	case r.Path == PathNoise:
-		remedies = []advice.Remedy{advice.Larger("train.steps", 0).Say("train with more {}"), advice.Larger("tempering.sigma_min", 0).OnlyIn(advice.Train)}
+		remedies = []advice.Remedy{advice.Larger("tempering.sigma_min", 0).Say("train with a larger {}")}
 	case e.Places == FromData:
 		remedies[0] = advice.Set("path", PathTrajectory).Say("sample along past models")
 	case e.Places == FromAlignment:
