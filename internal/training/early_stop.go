@@ -62,7 +62,9 @@ func newEarlyStop(cfg *experiment.Config) earlyStop {
 	if cfg.CheckRecipe().IsPlain {
 		p.skipsStart = len(cfg.Loss.Terms) > 0
 		p.onMixture = cfg.Model.Base == "mixture" && !p.skipsStart
-		p.mayWorsen = !cfg.Loss.Chains() || cfg.Loss.Negatives() == losses.NegativesFromData
+		// Only a ladder or the proposals of a mixture carry chains between modes, so that they give the gradient of the likelihood.
+		isProposed := cfg.Loss.Negatives() == losses.NegativesPersistent && cfg.Tempering.Reference == "mixture"
+		p.mayWorsen = cfg.Loss.Negatives() != losses.NegativesTempered && !isProposed
 	}
 	if len(cfg.Model.Rules) > 0 {
 		p.minGain = worthwhileGain

@@ -45,6 +45,9 @@ const minHarm = 0.01
 // maxHarmlessLoss is the loss against its best check, in nats, beyond which a training that does not maximise the likelihood keeps no weights.
 const maxHarmlessLoss = 0.05
 
+// divergedLoss is the loss, in nats, from which such a training has diverged, even if the log Z of its best check is in doubt.
+const divergedLoss = 2
+
 // harmlessGap is a generalisation gap, in nats, that good models have too.
 const harmlessGap = 1
 
@@ -92,7 +95,7 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 		p.reference, p.without = now, 0
 	case p.onNoise && loss <= 2*noise: // The last steps correct the shares of the modes, which the likelihood hardly shows.
 		p.without = 0
-	case p.mayWorsen && loss > max(2*noise, maxHarmlessLoss) && (!p.reference.isUnconverged || widened > noise):
+	case p.mayWorsen && loss > max(2*noise, maxHarmlessLoss) && (!p.reference.isUnconverged || widened > noise || loss > divergedLoss):
 		p.without++
 		return false
 	case loss > 0 && widened > max(noise, loss/2), loss > noise && now.stdErr == 0:

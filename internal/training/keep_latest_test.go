@@ -139,3 +139,13 @@ func TestAnotherLossThanTheLikelihoodKeepsNoWorseWeights(t *testing.T) {
 		}
 	}
 }
+
+// These are checks of persistent CD on four particles, whose ladders all had too few restarts.
+func TestDivergedWeightsAreNotKeptAfterChecksInDoubt(t *testing.T) {
+	early := earlyStop{keepsLatest: true, mayWorsen: true}
+	for i, nll := range []float64{9, 14.3, 67.5, 155.5} {
+		if kept := early.seeLatest(check{step: 500 * (i + 1), nll: nll, stdErr: 0.07, isUnconverged: true}, nll); kept != (i == 0) {
+			t.Errorf("an NLL of %g after one of 9: kept is %t", nll, kept)
+		}
+	}
+}
