@@ -1,6 +1,9 @@
 package experiment
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestEquilibriumMatchingIsSampledForTheTimeOfItsLoss(t *testing.T) {
 	const text = "data: {dataset: two_moons}\nloss: {kind: equilibrium_matching}\n"
@@ -11,7 +14,6 @@ func TestEquilibriumMatchingIsSampledForTheTimeOfItsLoss(t *testing.T) {
 		"loss.ct=linear":       2.609 / 4, // exp(−2.609) = 0.2/e
 		"model.energy=dot":     0.25,
 		"sampler.duration=0.3": 0.3,
-		"sampler.mode=sde":     0,
 	} {
 		c, err := Parse("e.yaml", []byte(text), []string{set})
 		if err != nil {
@@ -19,6 +21,18 @@ func TestEquilibriumMatchingIsSampledForTheTimeOfItsLoss(t *testing.T) {
 		}
 		if got := value(c.Sampler.Duration); got != want {
 			t.Errorf("%s: a duration of %g, want %g", set, got, want)
+		}
+	}
+}
+
+func TestOnlyAFieldWithATimeHasAnSDE(t *testing.T) {
+	const text = "data: {dataset: two_moons}\nloss: {kind: equilibrium_matching}\nsampler: {mode: sde}\n"
+	for set, isRefused := range map[string]bool{
+		"seed=0": true, "model.energy=dot": true,
+		"loss.time_invariant=false": false, "loss.prediction=noise": false, "sampler.compat=torchebm": false,
+	} {
+		if _, err := Parse("e.yaml", []byte(text), []string{set}); (err != nil) != isRefused || isRefused && !strings.Contains(err.Error(), "sampler.mode") {
+			t.Errorf("%s: %v, want a refusal: %t", set, err, isRefused)
 		}
 	}
 }

@@ -143,9 +143,18 @@ func (c *Config) validateFit() (errs clashes) {
 		errs.when(s.GuidanceScale != nil && !c.conditional(), "sampler.guidance_scale: needs a conditional model (model.num_classes); leave out label and guidance_scale") ||
 		errs.when(s.IsFlow() && c.Loss.Interpolant.Kind != "" && !reflect.DeepEqual(s.Interpolant.WithDefaults(), c.Loss.Interpolant.WithDefaults()),
 			"sampler.interpolant: not the path of loss.interpolant, on which the field is trained: want the same, or leave it out") ||
+		errs.when(c.takesGradientForVelocity(), "sampler.mode: sde needs the velocity at each time, and the field of loss.kind: %s does not see the time: "+
+			"use mode: ode, sampler.kind: langevin, or loss.time_invariant: false", loss) ||
 		errs.when(s.IsFlow() && s.Steps < 1, "sampler.steps: %d, want at least 1", s.Steps) ||
 		errs.when(value(s.Reverse), "sampler.reverse: true draws noise from data, want false in an experiment: set this key alone when you sample")
 	return errs
+}
+
+// takesGradientForVelocity reports whether the user asks for the SDE of a path with a field of equilibrium matching that has no time, which
+// gives neither its velocity nor its score. TorchEBM does that, and so did stored runs.
+func (c *Config) takesGradientForVelocity() bool {
+	s, isLiteral := c.Sampler, c.likeTorchEBM() || c.Sampler.Compat == "torchebm"
+	return s.IsFlow() && s.Mode == "sde" && c.isStated("sampler.mode") && c.Loss.Teaches() == losses.Descent && c.gradient() && !isLiteral
 }
 
 // fieldKinds returns the kinds of models that are vector fields.
