@@ -6,7 +6,7 @@
 #
 # For the contrast:
 #
-#   coordinator train examples/eight-gaussians.yaml --set name=eight-untempered --set loss.kind=persistent_cd --set tempering.rungs=1
+#   coordinator train examples/eight-gaussians.yaml --set name=eight-untempered --set loss.kind=persistent_cd --set tempering.rungs=1 --set model.base=none
 name: eight-gaussians
 seed: 7
 

@@ -36,4 +36,5 @@ optimizer:
 
 train:
   steps: 4000
+  patience: 0                # no validation
   batch: 256

@@ -2,8 +2,6 @@
 #
 #   coordinator train examples/flow-matching.yaml
 #   coordinator sample --run runs/flow-matching --samples 5000 --out moons.npz
-#
-# A field has no likelihood here: it is judged by the distance of its samples to held-out data.
 name: flow-matching
 seed: 7
 
@@ -32,4 +30,5 @@ optimizer:
 
 train:
   steps: 4000
+  patience: 0                # no validation
   batch: 256                 # a larger batch has shorter paths, but pairing it takes longer

@@ -17,6 +17,7 @@ model:
   kind: mlp                  # E(x): 2 → 64 → 64 → 1
   hidden: [64, 64]
   activation: silu
+  base: none                 # the bare method, without the prior, the mixture and the validation
 
 loss:
   kind: denoising_score_matching

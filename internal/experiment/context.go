@@ -93,6 +93,23 @@ func (c *Config) fillContext() {
 	}
 }
 
+// fillContextTraining gives the average of the weights and the validation to a conditional energy that learns without a ladder, where it has no
+// mixture that brings them.
+func (c *Config) fillContextTraining() {
+	if !c.learnsWithoutLadder() || c.ownUnits() || c.discrete() || !c.followsRows() {
+		return
+	}
+	s := c.sizeOf(c.Data)
+	if s.rows < minRowsToSpare || s.image != nil {
+		return
+	}
+	fill(c, "optimizer.ema", &c.Optimizer.EMA, pick(c.Optimizer.Kind == "sgd", 0, contextEMA))
+	c.fillEarlyStopping(patienceOfBudget, c.stepsBetween(checksOfBudget, stepsBetweenLooks), heldOut)
+	if c.Train.Patience > 0 {
+		c.fillCheckScans(usualCheckScans)
+	}
+}
+
 // fillNearReference sets the defaults for a mixture density network as the reference. It is so near the model that a short ladder does, and
 // that its draws are good proposals, with which chains follow the parameters at once.
 func (c *Config) fillNearReference() {

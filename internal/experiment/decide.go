@@ -33,6 +33,8 @@ type facts struct {
 	ownImages  bool              // the contexts of its rows have several axes
 	ownScales  bool              // the columns of its rows need a mass
 
+	replacesRows bool // see [ForOwnRows]
+
 	ownLoop, keepsGaussian bool // see [Config.ForOwnLoop]
 
 	rungs int // that the measured barrier needs; 0 if the default suffices
@@ -78,7 +80,7 @@ func (r recipe) layers() (first, later []layer) {
 		first = []layer{{"default of tables", (*Config).fillCorrection}}
 	case conditionalRecipe:
 		first = []layer{conditional, field}
-		later = slices.Insert(later, 0, training)
+		later = slices.Insert(later, 0, layer{conditional.name, (*Config).fillContextTraining}, training)
 	case pottsRecipe:
 		first = []layer{{"default of alignments", (*Config).fillFamily}}
 	case shortRunRecipe:

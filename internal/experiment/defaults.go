@@ -122,7 +122,8 @@ func (c *Config) fillNewRun() {
 		// Otherwise each label would be trained only on the noise near its rows, while its samples start from all of the noise.
 		pairs.WithinClasses = new(true)
 	}
-	if (c.Data.Path != "" && !c.ownUnits() || c.facts.ownScales) && c.takesDataMass() {
+	hasScales := c.Data.Path != "" || c.followsRows() && c.followsPlainRecipe()
+	if (hasScales && !c.ownUnits() || c.facts.ownScales) && c.takesDataMass() {
 		fill(c, "sampler.mass", &c.Sampler.Mass, slices.Clone(samplers.DataMass))
 	}
 	fill(c, "optimizer.ema", &o.EMA, c.chooseEMA())

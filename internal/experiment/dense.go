@@ -69,7 +69,7 @@ func (c *Config) CheckRecipe() RecipeStatus {
 func (c *Config) describeLostRecipe() string {
 	status := c.CheckRecipe()
 	if status.Level == WholeRecipe || c.recipe != plainRecipe || !c.Loss.Chains() && !c.comparesGradients() || c.learnsOnlyFlow() || c.facts.ownLoss != nil || c.Model.IsField() || c.discrete() || len(c.Model.Periodic) > 0 ||
-		c.facts.ownLoop || c.likeTorchEBM() || c.Data.IsTable() && !c.hasOwnNetwork() {
+		c.facts.ownLoop || c.likeTorchEBM() || (c.Data.IsTable() || c.Data.Path == "") && !c.hasOwnNetwork() {
 		return ""
 	}
 	// The network is judged under the usual settings.
@@ -119,11 +119,17 @@ func (c *Config) countWeightsPerRow() float64 {
 
 // chooseBudget returns the steps of a small training on real numbers.
 func (c *Config) chooseBudget() int {
+	if c.followsFieldRecipe() && c.hasLargerSteps() {
+		return budgetOfFields
+	}
 	return pick(c.hasLargerSteps(), budgetWithPrior, pick(c.transport() || c.readsImages(), usualSteps, budgetOfReals))
 }
 
 // chooseRateFactor lets the rate grow with the square root of the larger batch under the score prior, and for a field of small images.
 func (c *Config) chooseRateFactor() float64 {
+	if c.followsFieldRecipe() && c.hasLargerSteps() {
+		return rateFactorOfFields
+	}
 	if c.followsFieldRecipe() && c.readsImages() && c.sizeOf(c.Data).dim <= maxMixturePixels {
 		return imageFieldRateFactor
 	}

@@ -16,7 +16,7 @@ const (
 // fillEarlyStopping holds some rows out, and keeps the weights with the best likelihood of these. Its arguments are the defaults of
 // train.patience, evaluate.every and data.validation_fraction.
 func (c *Config) fillEarlyStopping(patience, every int, share float64) {
-	spared := c.Data.Path == "" || c.Data.ValidationFraction != nil && *c.Data.ValidationFraction == 0 // the test rows must not choose the weights
+	spared := !c.followsRows() || c.Data.ValidationFraction != nil && *c.Data.ValidationFraction == 0 // the test rows must not choose the weights
 	own := c.facts.ownRows
 	if own != nil { // A program that brings its rows also divides them.
 		spared = own.Validation == nil
@@ -26,7 +26,7 @@ func (c *Config) fillEarlyStopping(patience, every int, share float64) {
 		return
 	}
 	fill(c, "evaluate.every", &c.Evaluate.Every, cmp.Or(c.facts.growth.CheckEvery, every))
-	if own == nil && c.Data.Path != "" {
+	if own == nil && c.followsRows() {
 		fill(c, "data.validation_fraction", &c.Data.ValidationFraction, new(share))
 	}
 }

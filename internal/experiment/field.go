@@ -10,19 +10,20 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// This file has what differs in the recipe of plain.go and dense.go for flow matching and equilibrium matching. They carry standard normal
-// noise to the rows, so the rows themselves are scaled, and they are validated by their loss.
+// This file has what differs in the recipe of plain.go and dense.go for flow matching, equilibrium matching and fields of scores. They carry
+// standard normal noise to the rows, so the rows themselves are scaled, and they are validated by their loss.
 
-// followsFieldRecipe reports whether a new run of such a loss gets the recipe. As for an energy, the rows or the network must be the user's.
+// A step of a field of rows costs a third of an energy's, and no chains have to follow its rate. benchmarks/learning/losses.py measures these.
+const budgetOfFields, rateFactorOfFields = 6000, 3
+
+// followsFieldRecipe reports whether a new run of such a loss gets the recipe.
 func (c *Config) followsFieldRecipe() bool {
-	isUsers := c.Data.Path != "" || c.Model.FromFile() || c.facts.ownNetwork || c.facts.ownRows != nil
-	return (c.transport() || c.learnsScoresOfImages()) && isUsers && c.recipe != unchosen && c.facts.earlier == nil && !c.likeTorchEBM() && !c.discrete()
+	isKnown := c.followsRows() || c.Model.FromFile() || c.facts.ownNetwork || c.facts.ownRows != nil
+	return c.learnsField() && isKnown && c.recipe != unchosen && c.facts.earlier == nil && !c.likeTorchEBM() && !c.discrete()
 }
 
-// learnsScoresOfImages reports whether a score matching trains a field of images, such as the transformer without an energy.
-func (c *Config) learnsScoresOfImages() bool {
-	return c.Model.IsField() && c.scores() && c.readsImages()
-}
+// learnsField reports whether the loss carries noise to the rows, or fits a field to their scores.
+func (c *Config) learnsField() bool { return c.transport() || c.Model.IsField() && c.scores() }
 
 // fillField sets the scaling, the optimizer and the batch.
 func (c *Config) fillField() {
@@ -73,6 +74,28 @@ func (c *Config) fillSpread() {
 		d.Standardise = new(true)
 		c.defaults["data.standardise"] = decision{layer: c.layer}
 	}
+}
+
+// validateSpread refuses rows that are far from the spread of the noise, if a key in their units is all that has kept them from being scaled.
+func (c *Config) validateSpread() (errs clashes) {
+	const farFactor = 10
+	d, key := c.Data, c.findKeyInUnits()
+	isScaled := value(d.Standardise) || cmp.Or(value(d.Divide), 1) != 1 || value(d.Subtract) != 0
+	if key == "" || isScaled || !c.followsFieldRecipe() || !c.hasDefault("data.standardise") || d.Path == "" || c.facts.ownRows != nil {
+		return nil
+	}
+	spread := c.sizeOf(d).spread
+	if spread == nil || c.sizeOf(d).image != nil {
+		return nil
+	}
+	for j, width := range spread.Width {
+		isFar := width > farFactor || width > 0 && width < 1.0/farFactor || math.Abs(spread.Centre[j]) > farFactor
+		if errs.when(isFar, "%s: needs the rows in their own units, and a field cannot learn these, since number %d lies around %.3g ± %.2g and its noise around 0 ± 1: "+
+			"use data.standardise: true and write %[1]s for standardised rows, or false to keep the units", key, j+1, spread.Centre[j], width) {
+			break
+		}
+	}
+	return errs
 }
 
 // commonScaling has the values of data.divide and data.subtract; zero for none.
@@ -149,7 +172,7 @@ func LossOfNetwork(c *Config) losses.Config {
 // ForOwnField returns the experiment of flow matching or equilibrium matching with defaults that follow a program's network and its training
 // rows, either of which may be nil. Only rows with a Validation are validated, and none are scaled. Other experiments are returned as they are.
 func ForOwnField(c *Config, network models.Network, rows *datasets.Dataset) *Config {
-	if !c.transport() || network == nil && rows == nil || c.facts.text.isStored() {
+	if !c.learnsField() || network == nil && rows == nil || c.facts.text.isStored() {
 		return c
 	}
 	own, f := c.Clone(), c.facts
@@ -163,7 +186,7 @@ func ForOwnField(c *Config, network models.Network, rows *datasets.Dataset) *Con
 
 // WithScalingOfStart returns the experiment of such a loss for first weights that were trained on rows with a scaling, which images then keep.
 func WithScalingOfStart(c *Config, scaling datasets.Affine) *Config {
-	if !c.transport() && !c.learnsScoresOfImages() || len(scaling.Scale) == 0 {
+	if !c.learnsField() || len(scaling.Scale) == 0 {
 		return c
 	}
 	warm, f := c.Clone(), c.facts

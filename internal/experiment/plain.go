@@ -7,12 +7,13 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file is the recipe of a plain energy. It is the same for all losses of losses.go, for networks of PyTorch, JAX and Go, and for the
-// built-in MLP and registered kinds on a file. dense.go adds what dense networks get, and physical.go the chains of other energies on a domain.
+// built-in networks and registered kinds. dense.go adds what dense networks get, and physical.go the chains of other energies on a domain.
 // docs/decisions/051-plain-recipe.md has the reasons, and benchmarks/learning measures the numbers.
 
 const (
@@ -78,8 +79,8 @@ func (c *Config) followsPlainRecipe() bool {
 	if c.recipe != plainRecipe || c.facts.earlier != nil || c.Data.Aligned() || !c.suitsRecipe() {
 		return false
 	}
-	isGeneral := cmp.Or(c.Model.Kind, "mlp") == "mlp" || c.Model.IsRegistered() || c.Model.TakesImages() && !c.Model.IsField()
-	return (c.hasOwnNetwork() || isGeneral && c.Data.Path != "") && (!c.readsImages() || c.mixtureSuitsImages())
+	isGeneral := cmp.Or(c.Model.Kind, "mlp") == "mlp" || c.Model.IsRegistered() || slices.Contains(models.FieldEnergies(), c.Model.Energy) || c.Model.TakesImages() && !c.Model.IsField()
+	return (c.hasOwnNetwork() || isGeneral && c.followsRows()) && (!c.readsImages() || c.mixtureSuitsImages())
 }
 
 // fillPlainModel sets the domain, the base, the coordinates and the ladder.
@@ -158,8 +159,17 @@ func (c *Config) fillScaling() {
 
 // hasKeysInUnits reports whether a key is in the units of the rows as the network gets them.
 func (c *Config) hasKeysInUnits() bool {
-	inUnits := []string{"loss.data_noise", "loss.sigma", "loss.sigma_max", "loss.terms", "model.periodic", "sampler.box", "sampler.clamp", "buffer.point"}
-	return value(c.Data.Subtract) != 0 || slices.ContainsFunc(inUnits, func(key string) bool { return !c.field(key).IsZero() })
+	return value(c.Data.Subtract) != 0 || c.findKeyInUnits() != ""
+}
+
+// findKeyInUnits returns the first such key of the model, the loss and the chains; "" for none.
+func (c *Config) findKeyInUnits() string {
+	for _, key := range []string{"loss.data_noise", "loss.sigma", "loss.sigma_max", "loss.terms", "model.periodic", "sampler.box", "sampler.clamp", "buffer.point"} {
+		if !c.field(key).IsZero() && !c.hasDefault(key) {
+			return key
+		}
+	}
+	return ""
 }
 
 // fillBase sets the subspace, the base with its width, and the whitening.
@@ -230,11 +240,11 @@ func (c *Config) chooseBase(kind networkKind) string {
 
 func (s dataSize) hasFewRows() bool { return s.countEffectiveRows() <= max(fewRows, rowsPerDim*s.dim) }
 
-// fillReference makes the mixture the reference of an energy that learns rows from a file, or of a user's network. Large images keep their
+// fillReference makes the mixture the reference of an energy that learns the rows of its data section, or of a user's network. Large images keep their
 // Gaussian, and so do hard cores, in which the draws of any mixture lie, and formulas and potentials on a domain. docs/decisions/050-mixture-reference.md has the reasons.
 func (c *Config) fillReference() {
 	t := &c.Tempering
-	if c.CheckRecipe().Level == NoRecipe || c.hasDefault("tempering.betas") || c.facts.keepsGaussian || !c.hasOwnNetwork() && c.Data.Path == "" {
+	if c.CheckRecipe().Level == NoRecipe || c.hasDefault("tempering.betas") || c.facts.keepsGaussian || !c.hasOwnNetwork() && !c.followsRows() {
 		return
 	}
 	if c.sizeOf(c.Data).dim == 0 || c.readsImages() && !c.followsPlainRecipe() {
@@ -253,7 +263,7 @@ func (c *Config) fillReference() {
 	}
 }
 
-// usualLength is the default of train.steps for data in a file.
+// usualLength is the default of train.steps.
 func (c *Config) usualLength() int {
 	if !c.followsPlainRecipe() && !c.followsFieldRecipe() || c.sizeOf(c.Data).rows == 0 { // Nothing would validate a longer training on rows that are not known.
 		return usualSteps
@@ -269,8 +279,10 @@ func (c *Config) usualLength() int {
 		return shortestBudget
 	}
 	// With more weights than rows, a network under the prior memorises them sooner than the checks notice.
-	if excess := c.countWeightsPerRow() / usefulWeightsPerRow; c.hasLargerSteps() && excess > 1 {
-		longest := growLength(budgetWithPrior, rows, int(usefulWeightsPerRow*float64(rows)))
+	// A field gets a target for each number of a row.
+	useful := usefulWeightsPerRow * float64(pick(c.followsFieldRecipe(), c.sizeOf(c.Data).dim, 1))
+	if excess := c.countWeightsPerRow() / useful; c.hasLargerSteps() && excess > 1 {
+		longest := growLength(c.chooseBudget(), rows, int(useful*float64(rows)))
 		return max(shortestBudget, int(twoDigits(float64(longest)/math.Sqrt(excess))))
 	}
 	return growLength(c.chooseBudget(), rows, weights)
@@ -336,7 +348,7 @@ func (c *Config) fillValidation(s dataSize) {
 	}
 	ofPasses := max(minStepsPerCheck, passesPerCheck*s.countEffectiveRows()/batch)
 	every := min(max(c.Train.Steps, c.shrinkLength(c.usualLength()))/checksOfBudget, (ofPasses/roundedTo+1)*roundedTo)
-	if c.transport() { // A check of the loss is cheap, so a short training has several too.
+	if c.followsFieldRecipe() { // A check of the loss is cheap, so a short training has several too.
 		every = min(every, max(roundedTo, c.stepsBetween(checksOfShort, every)))
 	}
 	if c.hasImageNetwork() {
@@ -346,7 +358,7 @@ func (c *Config) fillValidation(s dataSize) {
 	if asked := c.Evaluate.Every; asked > 0 { // More frequent checks must not end the training sooner.
 		patience = max(patience, patience*every/asked)
 	}
-	c.fillEarlyStopping(patience, every, min(heldOut, twoDigits(maxValidationRows/float64(s.rows))))
+	c.fillEarlyStopping(patience, every, min(pick(c.Data.Path == "", drawnForValidation, heldOut), twoDigits(maxValidationRows/float64(s.rows))))
 	if c.Train.Patience > 0 {
 		fill(c, "train.keep_latest", &c.Train.KeepLatest, true)
 		fill(c, "train.all_steps", &c.Train.AllSteps, c.hasGivenLength() && c.hasDefault("train.patience") || isStructured && c.Train.Patience == patience)

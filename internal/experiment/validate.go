@@ -105,6 +105,7 @@ func (c *Config) Validate() error {
 	}
 	errs = append(errs, c.validateTable()...)
 	errs = append(errs, c.validateStudent()...)
+	errs = append(errs, c.validateSpread()...)
 	errs = append(errs, c.validateNoise()...)
 	errs = append(errs, c.validateContext()...)
 	errs = append(errs, c.validateDomain()...)

@@ -72,7 +72,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		if err != nil {
 			return nil, err
 		}
-		cfg = own
+		cfg = experiment.ForOwnRows(own)
 	}
 	if network != nil {
 		cfg = cfg.ForOwnNetwork()

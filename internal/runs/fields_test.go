@@ -53,7 +53,7 @@ func trainField(t *testing.T, cfg *experiment.Config, o Options) (s *Summary, ch
 func TestUnitsAndOriginsChangeNoField(t *testing.T) {
 	testlength.Slow(t)
 	const dim = 2
-	for _, loss := range fieldLosses {
+	for _, loss := range append([]string{"sliced_score_matching"}, fieldLosses...) {
 		train := func(c coordinates) (standard []float64) {
 			rows, _ := c.drawRows(400, 1)
 			s, _ := trainField(t, loadField(t, loss, rows, dim, "train.steps=150"), options(t.TempDir()))
@@ -77,6 +77,23 @@ func TestUnitsAndOriginsChangeNoField(t *testing.T) {
 			if got := train(c); !floats.EqualApprox(got, want, 0.01) {
 				t.Errorf("%s, %g: samples differ by up to %.2g deviations", loss, c, floats.Distance(got, want, math.Inf(1)))
 			}
+		}
+	}
+}
+
+func TestAFieldIsRefusedIfAKeyKeepsItsRowsFarFromTheNoise(t *testing.T) {
+	const dim = 2
+	for _, tc := range []struct {
+		unit      float64
+		set       string
+		isRefused bool
+	}{{1000, "seed=0", true}, {0.001, "seed=0", true}, {1, "seed=0", false}, {1000, "data.standardise=true", false}, {1000, "data.standardise=false", false}} {
+		rows, _ := newCoordinates(dim, tc.unit, 0).drawRows(100, 1)
+		dir := loadOnRows(t, rows, dim).Dir
+		const text = "data: {path: rows.npz}\nmodel: {kind: field_mlp}\nloss: {kind: equilibrium_matching}\nsampler: {kind: langevin, clamp: [-5, 5]}\n"
+		_, err := experiment.ParseLocal(filepath.Join(dir, "e.yaml"), []byte(text), []string{tc.set})
+		if (err != nil) != tc.isRefused || tc.isRefused && !strings.Contains(err.Error(), "sampler.clamp: needs the rows in their own units") {
+			t.Errorf("units of %g with %s: %v, want a refusal: %t", tc.unit, tc.set, err, tc.isRefused)
 		}
 	}
 }

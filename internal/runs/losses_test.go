@@ -27,7 +27,7 @@ func TestUnitsChangeTheResultOfNoLoss(t *testing.T) {
 	testlength.Slow(t)
 	const dim = 2
 	const klOfGaussian = 0.2 // The bend raises the variance of the second column from 0.64 to 0.96.
-	for _, loss := range energyLosses() {
+	for _, loss := range append(energyLosses(), "loss={kind: parallel_tempering_cd}") {
 		train := func(c coordinates) (recipe string, kl float64) {
 			rows, _ := c.drawRows(1500, 1)
 			run := trainAndOpen(t, loadOnRows(t, rows, dim, loss, "train.batch=64", "train.steps=200"), mustMakeMLP(t, dim), nil)
