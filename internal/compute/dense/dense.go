@@ -9,7 +9,6 @@
 package dense
 
 import (
-	"math"
 	"slices"
 	"sync"
 	"unsafe"
@@ -151,40 +150,6 @@ func InvertLower(lower []float64, dim int) []float64 {
 		}
 	}
 	return out
-}
-
-// Cholesky returns the lower triangular root [dim·dim] of a symmetric matrix, given as the rows of its lower triangle one after another, with
-// a ridge added to its diagonal. ok is false unless that is positive definite.
-func Cholesky(packed []float64, dim int, ridge float64) (lower []float64, ok bool) {
-	lower = make([]float64, dim*dim)
-	for i := range dim {
-		given, row := packed[i*(i+1)/2:], lower[i*dim:]
-		for j := range i {
-			row[j] = (given[j] - dot(row[:j], lower[j*dim:])) / lower[j*dim+j]
-		}
-		rest := given[i] + ridge - dot(row[:i], row)
-		if row[i] = math.Sqrt(rest); !(rest > 0) {
-			return lower, false
-		}
-	}
-	return lower, true
-}
-
-// dot has four sums, which do not wait for each other, and the same bits on every architecture.
-func dot(a, b []float64) float64 {
-	var s0, s1, s2, s3 float64
-	b = b[:len(a)]
-	i := 0
-	for ; i < len(a)-3; i += 4 {
-		s0 += float64(a[i] * b[i])
-		s1 += float64(a[i+1] * b[i+1])
-		s2 += float64(a[i+2] * b[i+2])
-		s3 += float64(a[i+3] * b[i+3])
-	}
-	for ; i < len(a); i++ {
-		s0 += float64(a[i] * b[i])
-	}
-	return (s0 + s1) + (s2 + s3)
 }
 
 // aligned returns n zeros that begin at a multiple of 64 bytes.

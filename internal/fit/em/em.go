@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/data/categorical"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
 // Narrowest is the smallest standard deviation within a component. Without it, the width could become 0 for a column with few different
@@ -260,9 +261,24 @@ func (m *Mixture) factorise(covariance []float64) []float64 {
 		}
 		return factor
 	}
-	for ridge := Narrowest * Narrowest; ; ridge *= 10 { // only rounding can make the first attempt fail
-		if factor, ok := dense.Cholesky(covariance, m.Dim, ridge); ok || math.IsInf(ridge, 0) {
-			return factor
+	dim := m.Dim
+	matrix, order := make([]float64, dim*dim), rng.Indices(dim)
+	for ridge := Narrowest * Narrowest; ; ridge *= 10 {
+		for i := range dim {
+			for j, v := range covariance[i*(i+1)/2:][:i+1] {
+				matrix[i*dim+j], matrix[j*dim+i] = v, v
+			}
+			matrix[i*dim+i] += ridge
+		}
+		packed, isSound := dense.FactorInOrder(matrix, dim, order), true
+		clear(matrix)
+		for i := range dim {
+			copy(matrix[i*dim:], packed[i*(i+1)/2:][:i+1])
+			pivot := matrix[i*dim+i]
+			isSound = isSound && pivot*pivot > ridge/4 // Only rounding brings it below the ridge.
+		}
+		if isSound || math.IsInf(ridge, 0) {
+			return matrix
 		}
 	}
 }
