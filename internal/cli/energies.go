@@ -180,9 +180,6 @@ func writeScores(cmd console.Call, path string, s *query.Scores) error {
 	if s.LogProb != nil {
 		add("log_prob", s.LogProb)
 	}
-	if s.StdErr != nil {
-		add("std_err", s.StdErr)
-	}
 	if in := s.Integrals; in != nil {
 		add("log_z", in.LogZ)
 		add("log_z_error", in.LogZError)
@@ -224,6 +221,9 @@ func writeScores(cmd console.Call, path string, s *query.Scores) error {
 			}
 			add("p_"+name, column)
 		}
+	}
+	if s.StdErr != nil {
+		add("std_err", s.StdErr)
 	}
 	if findPipe(cmd, path) != nil {
 		return writeArrays(cmd, path, file.ListArrays())

@@ -65,6 +65,15 @@ func TestNearlyEqualColumnsAreConditionedExactly(t *testing.T) {
 	}
 }
 
+func TestMirroredDrawsHaveTheMeanExactly(t *testing.T) {
+	q := Join([]Parameters{Around([]float64{1, 2}, []float64{1, 0, 3, 1}, 3), Around([]float64{-3, 6}, []float64{2, 2}, 9)}, []float64{0.75, 0.25})
+	draws := q.DrawMirrored(rng.New(1, rng.Sample, 0, 0), 40)
+	means := []float64{floats.Sum(rng.Column(draws, 2, 0)) / 40, floats.Sum(rng.Column(draws, 2, 1)) / 40}
+	if !floats.EqualApprox(means, []float64{0, 3}, 1e-12) || len(slices.Compact(slices.Sorted(slices.Values(draws)))) != 2*40 {
+		t.Errorf("means %g, want 0 and 3 of 40 different draws", means)
+	}
+}
+
 func TestScoresAgreeWithDifferences(t *testing.T) {
 	const step = 0.01
 	for _, isDiagonal := range []bool{false, true} {

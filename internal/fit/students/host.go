@@ -134,9 +134,28 @@ func (q *Mixture) logTerm(k int, square float32) float64 {
 // Draw returns the coordinates of n independent draws, [n·rank], in the order of their components. logOwn has the term of each draw's own
 // component, [n], which is a lower bound of its log density and takes no time.
 func (q *Mixture) Draw(stream *rng.Stream, n int) (draws, logOwn []float64) {
-	rank := len(q.Columns)
+	return q.drawFrom(stream, importance.Multinomial(stream, q.shares(), n))
+}
+
+// DrawMirrored returns the coordinates of n draws, rounded up to pairs. Each has the distribution of the mixture, but they are not
+// independent: the components get their shares of the pairs, and the two of a pair lie opposite each other. That suits the measurement of a mean.
+func (q *Mixture) DrawMirrored(stream *rng.Stream, n int) []float64 {
+	rank, components := len(q.Columns), importance.Systematic(q.shares(), (n+1)/2, stream.Float64())
+	slices.Sort(components)
+	draws, _ := q.drawFrom(stream, components)
+	for i, k := range components {
+		for j, mean := range q.mean(k) {
+			draws = append(draws, mean+(mean-draws[i*rank+j]))
+		}
+	}
+	return draws
+}
+
+// drawFrom is [Mixture.Draw] with a given component for each draw.
+func (q *Mixture) drawFrom(stream *rng.Stream, components []int) (draws, logOwn []float64) {
+	rank, n := len(q.Columns), len(components)
 	counts := make([]int, q.Components())
-	for _, k := range importance.Multinomial(stream, q.shares(), n) {
+	for _, k := range components {
 		counts[k]++
 	}
 	draws = make([]float64, 0, n*rank)

@@ -95,8 +95,8 @@ func (p *Product) Fill(ctx context.Context, rows [][]float64, o FillOptions) (*F
 	e := effort{first: max(400, 4*o.Draws), ess: float64(max(100, 2*o.Draws)), seed: o.Seed, moderate: true, clean: true}
 	switch {
 	case p.hasProposal():
-		e.first, e.firstOfFew = max(512, e.first), 1280
-		e.ess, e.annealedESS = max(200, e.ess), float64(max(100, o.Draws))
+		e.firstOfFew, e.isForMeans = 1024, true
+		e.ess, e.annealedESS = max(150, e.ess), float64(max(100, o.Draws))
 	case p.lead().Mixture == nil: // a Gaussian needs more draws to find a narrow mode
 		e.first *= 4
 	}

@@ -41,11 +41,12 @@ const (
 // gapDensity is the distribution of the gaps of one row. Its points have only these coordinates.
 type gapDensity struct {
 	*Product
-	state    []float64 // [dim], with NaN in the gaps
-	gaps     []int
-	logScale float64 // log |∂z/∂x| of the known cells
-	isRemote bool
-	stream   *rng.Stream
+	state      []float64 // [dim], with NaN in the gaps
+	gaps       []int
+	logScale   float64 // log |∂z/∂x| of the known cells
+	isRemote   bool
+	stream     *rng.Stream
+	isForMeans bool // see [effort]
 
 	given students.Parameters // all components of the proposal, given the known cells
 	// blended is the same with the integral 1, as far as a blend needs it; nil for other models. logKnown is what its logarithm lacks.
@@ -134,6 +135,7 @@ func (d *gapDensity) defend(parts []students.Parameters, shares []float64) *stud
 
 // weigh returns draws of the whole state with their weights.
 func (d *gapDensity) weigh(ctx context.Context, e effort) (*weighted, error) {
+	d.isForMeans = e.isForMeans
 	proposal, w, err := d.chooseProposal(ctx)
 	if err != nil {
 		return nil, err
@@ -186,7 +188,12 @@ func (d *gapDensity) chooseProposal(ctx context.Context) (best *students.Mixture
 
 // draw returns n weighted draws of a proposal.
 func (d *gapDensity) draw(ctx context.Context, proposal *students.Mixture, n int) (*weighted, error) {
-	points, _ := proposal.Draw(d.stream, n)
+	var points []float64
+	if d.isForMeans {
+		points = proposal.DrawMirrored(d.stream, n)
+	} else {
+		points, _ = proposal.Draw(d.stream, n)
+	}
 	w := d.newWeighted(points, proposal.LogDensities(points))
 	floats.Scale(-1, w.logWeights)
 	energies, _, err := d.evaluateNetwork(ctx, w.states, false)

@@ -53,6 +53,7 @@ type effort struct {
 	first, maxDraws int
 	ess             float64
 	firstOfFew      int     // replaces first for a row with fewer than manyGaps under a proposal, whose draws are cheap; 0 does not
+	isForMeans      bool    // under a proposal: see [students.Mixture.DrawMirrored]; the error of the mass is then not known
 	annealedESS     float64 // that annealed chains should have, where a row can get them; 0 for no chains
 	seed            uint64
 	moderate        bool    // see [normals.Given.Moderate]
