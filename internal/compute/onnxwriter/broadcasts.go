@@ -68,7 +68,12 @@ func (w *writer) applyElementwise(p pair) unexpanded {
 
 // writeServed adds a node of a file for other runtimes, if it is one whose operator may be spared; else it returns "".
 func (w *writer) writeServed(p pair) string {
-	if p[0].Op == "Reshape" {
+	switch p[0].Op {
+	case "ReduceSum":
+		return w.sumSquares(p)
+	case "Slice":
+		return w.sliceConstant(p)
+	case "Reshape":
 		from := p.input(0)
 		for from[0].Op == "Reshape" && from[1].Op == "Reshape" {
 			from = from.input(0)

@@ -19,21 +19,55 @@ func (w *writer) writeOutputs(g Graph) {
 
 // fuseServed adds a node together with an operand, where runtimes have one quicker kernel for both; else it returns "".
 func (w *writer) fuseServed(p pair) string {
-	if p[0].Op != "Add" && p[0].Op != "Mul" {
+	if p[0].Op != "Add" && p[0].Op != "Sub" && p[0].Op != "Mul" {
 		return ""
 	}
 	for i := range 2 {
 		operand, other := p.input(i), p.input(1-i)
 		_, written := w.values[operand]
+		takesAddend := !written && isMatrixProduct(operand) && slices.Equal(operand.dims(), p.dims())
 		switch {
-		case p[0].Op == "Add" && !written && isMatrixProduct(operand) && slices.Equal(operand.dims(), p.dims()):
+		case p[0].Op == "Add" && takesAddend:
 			return w.multiplyMatrices(operand, w.writeUnexpanded(other).name)
+		case p[0].Op == "Sub" && takesAddend && i == 0 && !dependsOnInput(other[0], w.varies):
+			return w.multiplyMatrices(operand, w.op("Neg", w.writeUnexpanded(other).name))
 		case p[0].Op == "Mul" && p[0].DType == "Float32" && operand[0].Op == "Logistic" && operand[1].Op == "Logistic" && operand.input(0) == other:
 			x := w.writeNode(other) // SiLU needs only the absolute precision that the Sigmoid of ONNX Runtime has.
 			return w.op("Mul", x, w.op("Sigmoid", x))
 		}
 	}
 	return ""
+}
+
+// sumSquares adds a sum of squares along the last axis as one operator, which stores no squares; it returns "" for any other sum.
+func (w *writer) sumSquares(p pair) string {
+	summed, squares := p.input(0), p.input(0)
+	if squares[0].Op == "Reshape" && squares[1].Op == "Reshape" {
+		squares = squares.input(0)
+	}
+	isSquare := squares[0].Op == "Mul" && squares[1].Op == "Mul" && squares.input(0) == squares.input(1)
+	if !isSquare || p[0].DType != "Float32" || !slices.Equal(p.ints("axes"), []int{summed.rank() - 1}) {
+		return ""
+	}
+	x := w.writeNode(squares.input(0))
+	if squares != summed {
+		x = w.reshape(x, summed.dims())
+	}
+	return w.reduce(p, "ReduceSumSquare", x)
+}
+
+// sliceConstant adds a part of a constant vector as a constant, so that equal parts of different vectors, and all that follows from them,
+// are written once. It returns "" for any other slice.
+func (w *writer) sliceConstant(p pair) string {
+	from := p.input(0)
+	if from[0].Op != "Constant" || from.rank() != 1 || !reflect.DeepEqual(from[0].Values, from[1].Values) {
+		return ""
+	}
+	start, limit := p.sizes("starts")[0], p.sizes("limits")[0]
+	if start != fixed(start[0]) || limit != fixed(limit[0]) || p.intsOr("strides", 1, 1)[0] != 1 {
+		return ""
+	}
+	return w.constant(p[0].Dims, reflect.ValueOf(from[0].Values).Slice(start[0], limit[0]).Interface())
 }
 
 // isMatrixProduct reports whether a node is a product of two matrices of floating-point numbers, each of which may be transposed.
@@ -76,10 +110,11 @@ func (w *writer) translateServed(p pair, in []string) string {
 		return w.op("Reciprocal", w.op("Add", w.op("Exp", w.op("Neg", in[0])), number(1)))
 	case "Expm1":
 		return w.op("Mul", w.op("Tanh", w.op("Mul", in[0], number(0.5))), w.op("Add", w.op("Exp", in[0]), number(1)))
-	case "Log1p": // Near 0, the Padé approximant x(6 + x)/(6 + 4x) has a relative error of x³/36.
-		x := in[0]
-		near := w.op("Div", w.op("Mul", x, w.op("Add", x, number(6))), w.op("Add", w.op("Mul", x, number(4)), number(6)))
-		return w.op("Where", w.op("Less", w.op("Abs", x), number(0.03)), near, w.op("Log", w.op("Add", x, number(1))))
+	case "Log1p": // Near 0 it gets back what the sum with 1 has rounded off. A Where would take four times as long as all of this.
+		const near = 1.0 / 32
+		small := w.op("Min", w.op("Max", in[0], number(-near)), number(near))
+		lost := w.op("Sub", small, w.op("Sub", w.op("Add", small, number(1)), number(1)))
+		return w.op("Add", w.op("Log", w.op("Add", in[0], number(1))), lost)
 	case "Where": // ONNX Runtime has none of truth values.
 		if n.DType == "Bool" {
 			return w.op("Or", w.op("And", in[0], in[1]), w.op("And", w.op("Not", in[0]), in[2]))
@@ -129,6 +164,7 @@ func (w *writer) scanRows(g Graph) {
 	scan = scan.bytes(nodeAttribute, beginAttribute("body", attributeGraph).bytes(attributeGraph, append(body, w.graph...)))
 	w.graph = nil // Its nodes are in the body.
 	clear(w.constants)
+	clear(w.operators)
 	for _, input := range g.Inputs {
 		scan = scan.text(nodeInput, w.op("Unsqueeze", input.Name, w.list(1)))
 	}

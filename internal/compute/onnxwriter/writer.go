@@ -19,11 +19,12 @@ type writer struct {
 	unexpanded map[pair]unexpanded
 	varies     map[*Node]bool    // see dependsOnInput
 	constants  map[string]string // by their encoding
+	operators  map[string]string // of a file for other runtimes, by their kind and arguments
 }
 
 func newWriter(g Graph, opset int) *writer {
 	return &writer{states: g.Inputs[0].Name, opset: opset, values: map[pair]string{}, unexpanded: map[pair]unexpanded{}, varies: map[*Node]bool{},
-		constants: map[string]string{}, isServed: g.Outputs != nil}
+		constants: map[string]string{}, operators: map[string]string{}, isServed: g.Outputs != nil}
 }
 
 // require notes that an operator needs an opset.
@@ -57,9 +58,16 @@ func (w *writer) check(p pair) {
 	w.elementType(p[0].DType)
 }
 
-// op adds an operator. Each argument is the name of an operand, or an attribute.
+// op adds an operator. Each argument is the name of an operand, or an attribute. A file for other runtimes has none twice.
 func (w *writer) op(operator string, arguments ...any) string {
-	return w.namedOp("value", operator, arguments...)
+	if !w.isServed || operator == "Constant" {
+		return w.namedOp("value", operator, arguments...)
+	}
+	key := fmt.Sprintf("%s %q", operator, arguments)
+	if w.operators[key] == "" {
+		w.operators[key] = w.namedOp("value", operator, arguments...)
+	}
+	return w.operators[key]
 }
 
 func (w *writer) namedOp(stem, operator string, arguments ...any) string {
