@@ -45,7 +45,7 @@ func AtPointsAgain(ctx context.Context, b *backend.Backend, compiled *Programs, 
 	}
 	n, maxSize := len(x)/dim, programs.PointsAtOnce(e, len(x)/dim)
 	if !models.IsCoupled(e) {
-		maxSize = applyRowLimit(ctx, maxSize)
+		maxSize = ApplyRowLimit(ctx, maxSize)
 	}
 	size := min(n, maxSize)
 	if compiled == nil {

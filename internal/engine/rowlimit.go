@@ -6,7 +6,7 @@ import "context"
 // where it evaluates energies.
 //
 //	ctx = engine.WithRowLimit(ctx, rowsOfAShard)
-//	size := engine.applyRowLimit(ctx, usualSize)
+//	size := engine.ApplyRowLimit(ctx, usualSize)
 
 type key struct{}
 
@@ -15,8 +15,8 @@ func WithRowLimit(ctx context.Context, rows int) context.Context {
 	return context.WithValue(ctx, key{}, rows)
 }
 
-// applyRowLimit returns rows, or the limit of ctx if that is smaller.
-func applyRowLimit(ctx context.Context, rows int) int {
+// ApplyRowLimit returns rows, or the limit of ctx if that is smaller.
+func ApplyRowLimit(ctx context.Context, rows int) int {
 	if limit, _ := ctx.Value(key{}).(int); limit > 0 {
 		return min(rows, limit)
 	}

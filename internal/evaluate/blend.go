@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file reports the blend of network and mixture, and makes it the model under model.blend. blend_choice.go chooses its β.
@@ -46,6 +47,21 @@ type Blend struct {
 
 // IsOfBlend reports whether an evaluation is that of a blend, and not of a network alone.
 func IsOfBlend(ev *Evaluation) bool { return ev.Blend != nil && ev.Blend.InUse }
+
+// FollowEvaluation returns options with which a model is sampled without chains if it can be, by what the evaluation of its weights has
+// found. ev may be nil. A blend keeps the ladder that its evaluation has needed, since importance sampling has failed or missed mass then.
+func FollowEvaluation(o model.DrawOptions, ev *Evaluation) model.DrawOptions {
+	switch {
+	case ev == nil:
+	case ev.isDirect():
+		o = model.KeepingEvaluated(o, model.Evaluated{Weighed: ev.Importance})
+	case IsOfBlend(ev):
+		return o
+	case ev.Status == tempering.StatusMixes && ev.NLLDoubt == "":
+		o = model.KeepingEvaluated(o, model.Evaluated{Ladder: ev.Evidence})
+	}
+	return model.Directly(o)
+}
 
 // UseBlend returns the model that model.blend asks for with the weights of l, and a learner with its energies. known is the blend of these
 // weights from an evaluation, or nil. If neither it nor the model has β, the held-out rows choose it, and found is the result; otherwise

@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -58,8 +59,8 @@ func (s *blendSample) fitBeta(meanV float64, maxSteps int) (steps int) {
 func (s *blendSample) describe(beta float64) *Blend {
 	weights := s.weigh(beta)
 	blend := &Blend{Beta: beta, stateLogZ: weights.LogZ, Doubt: s.doubt, logZError: math.Hypot(weights.LogZError(), s.stdErr)}
-	if weights.ESS < model.MinBlendESS {
-		blend.Doubt = fmt.Sprintf("the draws for log Z have an ESS of %.0f, want %d: evaluate with model.blend: true", weights.ESS, model.MinBlendESS)
+	if weights.ESS < weighing.MinESS {
+		blend.Doubt = fmt.Sprintf("the draws for log Z have an ESS of %.0f, want %d: evaluate with model.blend: true", weights.ESS, weighing.MinESS)
 	}
 	return blend
 }

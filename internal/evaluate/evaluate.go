@@ -257,6 +257,7 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 	}
 	if model.IsDirect(s) {
 		ev.setDirect(model.DescribeDirect(s))
+		ev.Importance = model.WeighedOf(s)
 	}
 	if s.Round != nil {
 		ev.SamplesVerdict, ev.SamplesDoubt = s.Round.Verdict(), s.Round.SamplesDoubt()

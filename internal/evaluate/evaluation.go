@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/subfamily"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
 	"github.com/kelvin-ebm/kelvin/pkg/diagnostics"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -96,6 +97,8 @@ type Evaluation struct {
 	LateGain *LateGain `json:"late_gain,omitempty"`
 	// Blend is the blend of the network with its mixture; nil unless the model is a dense network on the flat base, or is that blend.
 	Blend *Blend `json:"blend,omitempty"`
+	// Importance has the method and the log Z of importance sampling, if that has drawn the samples. Later samplings keep both.
+	Importance *weighing.Findings `json:"importance,omitempty"`
 	// RateFactor is the mean factor by which lagging chains have lowered the learning rate over the training; 0 if they never did.
 	RateFactor float64 `json:"learning_rate_factor,omitempty"`
 

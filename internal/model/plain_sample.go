@@ -22,8 +22,8 @@ func (m plainRecipe) features() drawFeatures {
 func (m plainRecipe) defaultGap(int) int { return max(1, m.model.Config.Evaluate.Scans/gapsPerBurnIn) }
 
 func (m plainRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions) (*Samples, error) {
-	if o.direct && BetaOf(m.model) != nil {
-		if s, err := m.sampler.sampleBlend(ctx, b, w, o); s != nil || err != nil {
+	if o.direct {
+		if s, err := m.sampler.sampleByWeights(ctx, b, w, o); s != nil || err != nil {
 			return s, err
 		}
 	}

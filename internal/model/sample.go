@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -41,11 +42,11 @@ type Samples struct {
 	// Without it, only cells that a rule empties and columns that many rows lack are left so, and only by a model with model.rules.
 	Missing bool
 
-	complete bool     // see [Completed]
-	direct   bool     // see [IsDirect]
-	isNoise  bool     // X is the end of a reversed flow, which has neither the units nor the words of the data
-	moved    Moved    // see [MovedOf]
-	weighed  *Weighed // see [WeighedOf]
+	complete bool               // see [Completed]
+	direct   bool               // see [IsDirect]
+	isNoise  bool               // X is the end of a reversed flow, which has neither the units nor the words of the data
+	moved    Moved              // see [MovedOf]
+	weighed  *weighing.Findings // see [WeighedOf]
 
 	testRows []int     // of a conditional model: the row whose context each sample has
 	noisy    []float32 // X before it was denoised; nil unless it was
@@ -85,6 +86,7 @@ type DrawOptions struct {
 	first        int                          // the number of the first of these samples among all parts
 	repulsive    bool                         // see [Sampler.SampleRepulsive]
 	direct       bool                         // see [Directly]
+	evaluated    Evaluated                    // see [KeepingEvaluated]
 	fromPoints   bool                         // see [StartingAt]
 	points       []float64                    // the same
 }

@@ -35,8 +35,8 @@ func (tb Tabular) isSampledDirectly(w Snapshot) bool {
 	return tb.model.Kind() == Table && tb.transform.HasCells() && w.Step > 0 && tb.model.hasZeroNetwork(w)
 }
 
-// Directly returns options with which a model is sampled without chains, and so without a round, if [Tabular.isSampledDirectly], or if it is
-// a blend for which importance sampling suffices.
+// Directly returns options with which a model is sampled without chains, and so without a round, if [Tabular.isSampledDirectly], or if
+// importance sampling suffices.
 func Directly(o DrawOptions) DrawOptions {
 	o.direct = true
 	return o

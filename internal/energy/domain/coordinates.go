@@ -179,8 +179,8 @@ func (c Coordinates) buildSelection(like *Node) *Node {
 	return Reshape(ConstAs(like, matrix), len(c.columns), dim)
 }
 
-// buildEmbed is [Coordinates.Embed] in a graph: [batch, rank] → [batch, dim].
-func (c Coordinates) buildEmbed(u *Node) *Node {
+// BuildEmbed is [Coordinates.Embed] in a graph: [batch, rank] → [batch, dim].
+func (c Coordinates) BuildEmbed(u *Node) *Node {
 	if c.derived == nil {
 		return u
 	}

@@ -48,6 +48,11 @@ func period(in interval.Interval) float64 {
 	return 2 * in.Width()
 }
 
+// BuildExcess builds how far each number of the states lies beyond its bounds.
+func (d *Domain) BuildExcess(x *Node) *Node {
+	return Abs(Sub(x, Min(Max(x, d.each(x, lowerEnd)), d.each(x, upperEnd))))
+}
+
 // Folded builds the states of the domain that points stand for. Points within it do not change.
 func (d *Domain) Folded(x *Node) *Node {
 	folded, _ := d.fold(x)

@@ -112,18 +112,12 @@ func (m MixtureNodes) LogDensity(x *Node) *Node {
 // FromNormal turns two sets of standard normals, each [batch, dim], and the uniform numbers of [models.NormalMixtureNodes.FromNormal] into
 // draws within the domain.
 func (m MixtureNodes) FromNormal(z, ofFallback, uniform *Node) *Node {
-	x := m.coordinates.buildEmbed(m.q.FromNormal(m.coordinates.buildSelect(z), uniform))
+	x := m.coordinates.BuildEmbed(m.q.FromNormal(m.coordinates.buildSelect(z), uniform))
 	if !m.fallback.on.HasBounds() {
 		return x
 	}
-	farthest := BroadcastToShape(ReduceAndKeep(m.measureExcess(x), ReduceMax, 1), x.Shape())
+	farthest := BroadcastToShape(ReduceAndKeep(m.fallback.on.BuildExcess(x), ReduceMax, 1), x.Shape())
 	return Where(GreaterThan(farthest, ZerosLike(x)), m.fallback.FromNormal(ofFallback), x)
-}
-
-// measureExcess builds how far each number of the states lies beyond its bounds.
-func (m MixtureNodes) measureExcess(x *Node) *Node {
-	d := m.fallback.on
-	return Abs(Sub(x, Min(Max(x, d.each(x, lowerEnd)), d.each(x, upperEnd))))
 }
 
 // Round converts states to coordinates in which the components are about round. Those of derived columns are 0.
@@ -137,7 +131,7 @@ func (m MixtureNodes) Round(x *Node) *Node {
 
 // Unround is the inverse of Round. It ignores the coordinates of derived columns, so its states lie in the subspace.
 func (m MixtureNodes) Unround(z *Node) *Node {
-	return m.coordinates.buildEmbed(m.q.Unround(m.coordinates.buildSelect(z)))
+	return m.coordinates.BuildEmbed(m.q.Unround(m.coordinates.buildSelect(z)))
 }
 
 // Bar lowers V [batch] at states beyond a bound, so that a Metropolis test rejects them. Steps in the coordinates of Round cannot be
@@ -147,7 +141,7 @@ func (m MixtureNodes) Bar(x, v *Node) *Node {
 	if !m.fallback.on.HasBounds() {
 		return v
 	}
-	excess := Div(m.measureExcess(x), MulScalar(m.fallback.rows(stdRow, 1), width))
+	excess := Div(m.fallback.on.BuildExcess(x), MulScalar(m.fallback.rows(stdRow, 1), width))
 	return Sub(v, StopGradient(MinScalar(ReduceSum(Square(excess), 1), height)))
 }
 

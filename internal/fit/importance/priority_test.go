@@ -15,14 +15,15 @@ func TestAPrioritySampleFollowsItsWeights(t *testing.T) {
 	random, s := rand.New(rand.NewPCG(1, 2)), NewPrioritySample[float64](n)
 	for i := range draws {
 		x := random.NormFloat64()
-		s.Add(x, x-1000, random.Float64())
-		if i == 2*n && s.Excess() < 0.1 {
-			t.Errorf("a sample of half the draws lacks only %g of their weight", s.Excess())
+		s.Add(x-1000, random.Float64(), func() float64 { return x })
+		if i == 2*n && s.Inflation() < 0.3 {
+			t.Errorf("repeats inflate the variance of a sample of half the draws by only %g", s.Inflation())
 		}
 	}
-	mean, std := stat.MeanStdDev(s.Items(), nil)
-	if len(s.Items()) != n || math.Abs(mean-1) > 0.06 || math.Abs(std-1) > 0.05 || s.Excess() > 0.01 { // four standard errors
-		t.Errorf("%d items with the mean %g and the deviation %g lack %g, want N(1, 1)", len(s.Items()), mean, std, s.Excess())
+	items := s.Resample(random.Float64())
+	mean, std := stat.MeanStdDev(items, nil)
+	if len(items) != n || math.Abs(mean-1) > 0.06 || math.Abs(std-1) > 0.05 || s.Inflation() > 0.01 { // four standard errors
+		t.Errorf("%d items with the mean %g and the deviation %g have the inflation %g, want N(1, 1)", len(items), mean, std, s.Inflation())
 	}
 	if logMean := s.LogSum() + 1000 - math.Log(draws); math.Abs(logMean-0.5) > 0.012 || math.Abs(s.ESS()/draws*math.E-1) > 0.1 {
 		t.Errorf("the weights have the log mean %g and an ESS of %g", logMean, s.ESS())
@@ -33,19 +34,22 @@ func TestAPrioritySampleFollowsItsWeights(t *testing.T) {
 func TestResamplingRepeatsAHeavyItem(t *testing.T) {
 	const draws, n = 100_000, 1000
 	random, s := rand.New(rand.NewPCG(1, 2)), NewPrioritySample[int](n)
-	s.Add(0, math.Log((draws-1)/3.0), random.Float64())
+	s.Add(math.Log((draws-1)/3.0), random.Float64(), func() int { return 0 })
 	for i := 1; i < draws; i++ {
-		s.Add(i, 0, random.Float64())
+		s.Add(0, random.Float64(), func() int { return i })
 	}
 	items := s.Resample(random.Float64())
 	heavy := len(items) - len(slices.DeleteFunc(slices.Clone(items), func(i int) bool { return i == 0 }))
 	if len(items) != n || math.Abs(float64(heavy)-n/4) > 24 { // The threshold has a relative error of 1/√n.
 		t.Errorf("%d of %d items are the heavy one, want a quarter of %d", heavy, len(items), n)
 	}
+	if want := n / 4.0 * (n/4.0 - 1) / n; math.Abs(s.Inflation()/want-1) > 0.25 { // the pairs of its copies, with four errors
+		t.Errorf("inflation %g, want %g", s.Inflation(), want)
+	}
 
 	few := NewPrioritySample[int](4)
-	few.Add(7, math.Log(3), 0.5)
-	few.Add(8, 0, 0.5)
+	few.Add(math.Log(3), 0.5, func() int { return 7 })
+	few.Add(0, 0.5, func() int { return 8 })
 	if items := few.Resample(0.5); !slices.Equal(items, []int{7, 7, 7, 8}) {
 		t.Errorf("two items with the weights 3 and 1 give %v", items)
 	}

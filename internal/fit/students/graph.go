@@ -1,12 +1,13 @@
 package students
 
 import (
+	"math"
 	"slices"
 
 	"github.com/gomlx/compute/dtypes"
 	"github.com/gomlx/compute/shapes"
 	. "github.com/gomlx/gomlx/core/graph"
-	"github.com/gomlx/gomlx/core/tensors"
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 	"github.com/kelvin-ebm/kelvin/internal/compute/fixed"
@@ -15,50 +16,110 @@ import (
 
 // LogDensity builds log q(x): x [batch, Dim] → [batch].
 func (q *Mixture) LogDensity(x *Node) *Node {
-	batch, components, rank := x.Shape().Dim(0), q.Components(), len(q.Columns)
-	constant := func(numbers []float32, dims ...int) *Node {
-		return ConvertDType(ConstTensor(x.Graph(), tensors.FromFlatDataAndDimensions(numbers, dims...)), x.DType())
+	// With so few degrees of freedom, log(ν + d²) keeps the digits of the decay. Other runtimes have no log1p.
+	const maxPlainDegrees = 12
+	components := q.Components()
+	ofComponents := func(numbers []float64) *Node { return buildConstant(x, backend.To32(numbers), 1, components) }
+	squares := q.buildSquares(x)
+	var terms *Node
+	if components == 1 || floats.Max(q.Degrees) > maxPlainDegrees {
+		terms = q.buildTerms(squares, ofComponents(q.peaks), ofComponents(q.Degrees))
+	} else {
+		heights, powers := slices.Clone(q.peaks), make([]float64, components)
+		for k, degrees := range q.Degrees {
+			powers[k] = (degrees + float64(len(q.Columns))) / 2
+			heights[k] += float64(powers[k] * math.Log(degrees))
+		}
+		terms = Sub(ofComponents(heights), Mul(Log(Add(squares, ofComponents(q.Degrees))), ofComponents(powers)))
 	}
-	ofComponents := func(numbers []float64) *Node { return constant(backend.To32(numbers), 1, components) }
-	centre := make([]float32, q.Dim)
-	for i, column := range q.Columns {
-		centre[column] = float32(q.centre[i])
-	}
-	z := Sub(x, constant(centre, 1, q.Dim))
-	switch g := x.Graph(); {
-	case q.isDiagonal() && rank == q.Dim:
-		z = Reshape(Mul(ExpandAxes(z, 1), constant(slices.Clone(q.Whitenings), 1, components, rank)), batch, components*rank)
-	case fixed.IsCollected(g) && components*rank*q.Dim >= fixed.MinSize: // As a constant it would take minutes to compile.
-		z = DotGeneral(z, []int{1}, nil, ConvertDType(q.input().In(g), x.DType()), []int{1}, nil)
-	default:
-		z = DotGeneral(z, []int{1}, nil, constant(q.expandColumns(), components*rank, q.Dim), []int{1}, nil)
-	}
-	z = Sub(z, constant(q.offsets(), 1, components*rank))
-	squares := ReduceSum(Reshape(Square(z), batch, components, rank), -1)
-	degrees := ofComponents(q.Degrees)
-	decays := Mul(Log1p(Div(squares, degrees)), MulScalar(AddScalar(degrees, float64(rank)), 0.5))
-	terms := Sub(ofComponents(q.peaks), decays)
 	if components == 1 {
-		return Reshape(terms, batch)
+		return Reshape(terms, x.Shape().Dim(0))
 	}
 	top := StopGradient(ReduceMax(terms, -1))
 	return Add(top, Log(ReduceSum(derivatives.ExpBelow(terms, ExpandAxes(top, -1)), -1)))
 }
 
-// newInput returns the result of [Mixture.expandColumns] as an input of programs.
-func (q *Mixture) newInput() *fixed.Array {
-	return fixed.New(shapes.Make(dtypes.Float32, q.Components()*len(q.Columns), q.Dim), func() any { return q.expandColumns() })
+// buildSquares builds the squared distances from the components: x [batch, Dim] → [batch, K].
+func (q *Mixture) buildSquares(x *Node) (squares *Node) {
+	g, batch, components, rank := x.Graph(), x.Shape().Dim(0), q.Components(), len(q.Columns)
+	centre := make([]float32, q.Dim)
+	for i, column := range q.Columns {
+		centre[column] = float32(q.centre[i])
+	}
+	x = Sub(x, buildConstant(x, centre, 1, q.Dim))
+	allOffsets, at := q.offsets(), 0
+	for _, s := range q.listStripes() {
+		rows := components * (s.to - s.from)
+		left := x
+		if s.columns < q.Dim {
+			left = Slice(x, AxisRange(), AxisRange(0, s.columns))
+		}
+		var z *Node
+		switch {
+		case q.isDiagonal() && rank == q.Dim:
+			z = Reshape(Mul(ExpandAxes(x, 1), buildConstant(x, slices.Clone(q.Whitenings), 1, components, rank)), batch, rows)
+		case fixed.IsCollected(g) && components*rank*q.Dim >= fixed.MinSize: // As a constant it would take minutes to compile.
+			matrix := Reshape(Slice(q.input().In(g), AxisRange(at, at+rows*s.columns)), rows, s.columns)
+			z = DotGeneral(left, []int{1}, nil, ConvertDType(matrix, x.DType()), []int{1}, nil)
+		default:
+			z = DotGeneral(left, []int{1}, nil, buildConstant(x, q.expandStripe(s), rows, s.columns), []int{1}, nil)
+		}
+		at += rows * s.columns
+		var offsets []float32
+		for ofComponent := range slices.Chunk(allOffsets, rank) {
+			offsets = append(offsets, ofComponent[s.from:s.to]...)
+		}
+		part := ReduceSum(Reshape(Square(Sub(z, buildConstant(x, offsets, 1, rows))), batch, components, s.to-s.from), -1)
+		if squares != nil {
+			part = Add(squares, part)
+		}
+		squares = part
+	}
+	return squares
 }
 
-// expandColumns returns all W for whole states, [K·rank·Dim]. They are 0 in the other columns.
-func (q *Mixture) expandColumns() []float32 {
+// A stripe is the rows from..to−1 of all W, which are 0 beyond the first columns of a state.
+type stripe struct{ from, to, columns int }
+
+// listStripes divides large triangular matrices, so that their products leave out most of the zeros.
+func (q *Mixture) listStripes() (stripes []stripe) {
+	const minRows, minProducts, maxStripes = 16, 1 << 16, 8 // of a stripe
 	rank := len(q.Columns)
-	matrix := make([]float32, q.Components()*rank*q.Dim)
-	for at := range q.Components() * rank {
-		i := at % rank
-		row := q.row(at/rank, i)
+	n := min(rank/minRows, q.Components()*rank*q.Dim/minProducts, maxStripes)
+	if n < 2 || q.isDiagonal() || q.Components() == 1 { // The bits of trainings depend on a single component.
+		return []stripe{{0, rank, q.Dim}}
+	}
+	for i := range n {
+		to := (i + 1) * rank / n
+		stripes = append(stripes, stripe{i * rank / n, to, q.Columns[to-1] + 1})
+	}
+	return stripes
+}
+
+// newInput returns the matrices of all stripes, one after another, as an input of programs.
+func (q *Mixture) newInput() *fixed.Array {
+	size := 0
+	for _, s := range q.listStripes() {
+		size += q.Components() * (s.to - s.from) * s.columns
+	}
+	return fixed.New(shapes.Make(dtypes.Float32, size), func() any {
+		numbers := make([]float32, 0, size)
+		for _, s := range q.listStripes() {
+			numbers = append(numbers, q.expandStripe(s)...)
+		}
+		return numbers
+	})
+}
+
+// expandStripe returns its matrix for states, [K·(to − from)·columns]. That is 0 in the columns that are no coordinates.
+func (q *Mixture) expandStripe(s stripe) []float32 {
+	height := s.to - s.from
+	matrix := make([]float32, q.Components()*height*s.columns)
+	for at := range q.Components() * height {
+		i := s.from + at%height
+		row := q.row(at/height, i)
 		for j, column := range q.Columns[i+1-len(row) : i+1] {
-			matrix[at*q.Dim+column] = row[j]
+			matrix[at*s.columns+column] = row[j]
 		}
 	}
 	return matrix

@@ -70,6 +70,26 @@ func TestTheDensityIsThatOfGonum(t *testing.T) {
 	}
 }
 
+// Large matrices are multiplied in stripes, and few degrees of freedom have a formula of their own.
+func TestTheGraphOfALargeMixtureAgreesWithTheHost(t *testing.T) {
+	const components, rank, dim = 80, 50, 52
+	stream := rng.New(1, rng.Dataset, 0, 0)
+	p := Parameters{Dim: dim, LogWeights: stream.Normals(components), Degrees: slices.Repeat([]float64{2, 12}, components/2), Means: stream.Normals(components * rank)}
+	for i := range components * rank {
+		row := stream.Normals(i%rank + 1)
+		row[i%rank] = 10
+		floats.Scale(0.1, row)
+		if p.Whitenings = append(p.Whitenings, backend.To32(row)...); i < rank {
+			p.Columns = append(p.Columns, i+1+min(1, i/20))
+		}
+	}
+	q, states := New(p), stream.Normals(5*dim)
+	inGraph, err := flat.Evaluate(asEnergy{q}, nil, states)
+	if want := q.LogDensities(states); err != nil || len(q.listStripes()) != 3 || !floats.EqualApprox(inGraph, want, 1e-5) {
+		t.Errorf("%v in %d stripes (%v), want %v in 3", inGraph, len(q.listStripes()), err, want)
+	}
+}
+
 // A linear function of a Student vector has a Student distribution with the same degrees of freedom.
 func TestDrawsFollowTheDensity(t *testing.T) {
 	for name, q := range newExamples() {

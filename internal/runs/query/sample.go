@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -174,7 +175,11 @@ func (m *Model) sampleRun(ctx context.Context, r SampleRequest, o model.DrawOpti
 		draw = m.run.SamplesAlong
 	}
 	if !r.NeedsLadder && !r.AlongPastModels && r.Burn == nil && r.Length.Scans == 0 && r.Stop == (sampling.Until{}) && len(r.Set) == 0 {
-		o = model.Directly(o)
+		ev := m.evaluation
+		if !m.isBlend() && (r.Gap > 0 || r.MinScans > 0) { // These ask for the ladder of a network alone.
+			ev = nil
+		}
+		o = evaluate.FollowEvaluation(o, ev)
 	}
 	states, err := draw(ctx, o)
 	if err != nil {

@@ -1,0 +1,282 @@
+package weighing
+
+import (
+	"context"
+	"math"
+	"slices"
+
+	"github.com/gomlx/compute/dtypes"
+	. "github.com/gomlx/gomlx/core/graph"
+	"github.com/gomlx/gomlx/core/tensors"
+
+	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
+	"github.com/kelvin-ebm/kelvin/internal/fit/students"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+)
+
+// This file has annealed importance sampling (Neal 2001). Draws of the small mixture g pass through the densities
+//
+//	g·exp(tV),  V = −β(E + log g),  t from 0 to 1
+//
+// with one Hamiltonian move at each t. The last is the blend with g in the place of q, so q is evaluated once for each draw, in the factor
+// (q/g)^(1−β). A draw m + s·Lz keeps its component and its spread, and moves z, in which every component is round.
+
+const (
+	// A draw makes from minMoves to maxMoves.
+	minMoves, maxMoves = 32, 256
+	// A trajectory of the longest steps is a third of a period of a normal distribution.
+	leapfrogs, maxStepSize = 4, 0.5
+	targetAccept           = 0.65
+)
+
+// An annealer makes annealed draws. The items of their [weighted] are z, the component and the spread, [rank + 2].
+type annealer struct {
+	*weigher
+	start    *programs.Distribution
+	ofStart  *students.Drawer
+	together int // draws
+}
+
+// prepareAnnealer gives the weigher an annealer that makes about so many draws at a time.
+func (w *weigher) prepareAnnealer(ctx context.Context, draws int) {
+	w.annealer = &annealer{w, programs.NewDistribution("start", w.Start), students.NewNormalDrawer(w.Start), limitRows(ctx, draws)}
+}
+
+// measureAnnealed measures Z by annealed draws, and returns their pool for n samples; nil if they cannot be trusted.
+func (w *weigher) measureAnnealed(ctx context.Context, n int) (*pool, error) {
+	// A share of goodShare of the draws should be effective. Beyond manyMoves, more draws gain as much as more moves.
+	const goodShare, poorShare, manyMoves = 0.35, 0.15, 128
+	const margin = 1.5 // A pilot overrates its ESS.
+	w.prepareAnnealer(ctx, minRows)
+	for moves := minMoves; moves <= maxMoves; moves *= 2 {
+		stepSizes := make([]float32, moves)
+		pilot, err := w.annealer.draw(ctx, stepSizes, true)
+		if err != nil {
+			return nil, err
+		}
+		share := importance.Normalise(pilot.logWeights).ESS / float64(pilot.draws)
+		if share < poorShare && moves == minMoves {
+			moves *= 2 // Twice as many would not do either.
+			continue
+		}
+		if share < poorShare || share < goodShare && moves < manyMoves {
+			continue
+		}
+		p := newPool(Findings{Method: Method{StepSizes: stepSizes}}, n, w.Start.Dim())
+		hasHeavyTail, err := w.measureStage(ctx, p, int(margin*MinESS/share))
+		if err == nil && !hasHeavyTail && p.sample.ESS() < MinESS {
+			hasHeavyTail, err = w.measureStage(ctx, p, 2*p.draws)
+		}
+		if err != nil || effort.Trusts(p.sample.ESS(), hasHeavyTail) {
+			return p, err
+		}
+	}
+	return nil, nil
+}
+
+// draw anneals some draws, with a move for each step size. A pilot adapts and writes these instead, so its weights are not exact.
+func (a *annealer) draw(ctx context.Context, stepSizes []float32, isPilot bool) (*weighted, error) {
+	// V varies most at the start, where the draws lie far from the ridges of the network.
+	at := func(move int) float32 {
+		done := min(1, float64(move+1)/float64(len(stepSizes)))
+		return float32(done * math.Sqrt(done))
+	}
+	components, spreads := a.chooseComponents(a.ofStart, a.together)
+	b, err := a.beginBatch(components, spreads, nil, at(0))
+	if err != nil {
+		return nil, err
+	}
+	defer b.close()
+	rank := a.ofStart.Rank()
+	adapted := min(maxStepSize, math.Pow(float64(rank), -0.25))
+	for move := range stepSizes {
+		if isPilot {
+			stepSizes[move] = float32(adapted)
+		}
+		accepted, err := b.move(ctx, at(move), at(move+1), stepSizes[move])
+		if err != nil {
+			return nil, err
+		}
+		adapted = min(maxStepSize, adapted*math.Exp(accepted-targetAccept))
+	}
+	out, err := b.weigh()
+	if err != nil {
+		return nil, err
+	}
+	z, err := backend.Read[float32](b.z)
+	if err != nil {
+		return nil, err
+	}
+	for i := range out.items {
+		out.items[i] = slices.Concat(z[i*rank:][:rank], []float32{float32(components[i/students.GroupSize]), spreads[i]})
+	}
+	return out, nil
+}
+
+// separate returns the coordinates [n][rank] of resampled items after some further moves, so that the copies of a heavy draw part. These
+// moves keep the last density of the annealing. One more Metropolis test of their end, by the factor (q/g)^(1−β), makes them keep the blend.
+func (a *annealer) separate(ctx context.Context, items [][]float32, stepSizes []float32) (coordinates [][]float32, err error) {
+	rank := a.ofStart.Rank()
+	members := make([][]int, len(a.Start.Weights))
+	for i, item := range items {
+		members[int(item[rank])] = append(members[int(item[rank])], i)
+	}
+	var order []int // of the items in groups of one component. A gap repeats the item before it.
+	for _, some := range members {
+		order = fillUp(append(order, some...), students.GroupSize)
+	}
+	coordinates = make([][]float32, len(items))
+	for rows := range slices.Chunk(fillUp(order, a.together), a.together) {
+		var components []int32
+		var z, spreads []float32
+		for at, i := range rows {
+			if z, spreads = append(z, items[i][:rank]...), append(spreads, items[i][rank+1]); at%students.GroupSize == 0 {
+				components = append(components, int32(items[i][rank]))
+			}
+		}
+		before, after, err := a.moveOn(ctx, components, spreads, z, stepSizes)
+		if err != nil {
+			return nil, err
+		}
+		for at, i := range rows {
+			if coordinates[i] = before.items[at]; math.Log(a.stream.Float64()) < after.logWeights[at]-before.logWeights[at] {
+				coordinates[i] = after.items[at]
+			}
+		}
+	}
+	return coordinates, nil
+}
+
+// fillUp repeats the last of some indices until their number is a multiple of a size.
+func fillUp(indices []int, size int) []int {
+	for len(indices)%size != 0 {
+		indices = append(indices, indices[len(indices)-1])
+	}
+	return indices
+}
+
+// moveOn weighs a batch at t = 1 before and after an eighth of the moves of an annealing with some step sizes.
+func (a *annealer) moveOn(ctx context.Context, components []int32, spreads, z, stepSizes []float32) (before, after *weighted, err error) {
+	b, err := a.beginBatch(components, spreads, z, 0)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer b.close()
+	if before, err = b.weigh(); err != nil {
+		return nil, nil, err
+	}
+	for range len(stepSizes) / 8 {
+		if _, err := b.move(ctx, 1, 1, stepSizes[len(stepSizes)-1]); err != nil {
+			return nil, nil, err
+		}
+	}
+	after, err = b.weigh()
+	return before, after, err
+}
+
+// A batch is some draws on the device. Its owner closes it.
+type batch struct {
+	*annealer
+	on     programs.Device
+	shared []programs.Input // of all its programs
+	// z and the gradient of V are [n, rank], V and the log weights [n].
+	z, v, slope, logWeights *tensors.Tensor
+}
+
+// beginBatch returns draws at z [n·rank], or new ones for nil, with their weights at a t.
+func (a *annealer) beginBatch(components []int32, spreads, z []float32, t float32) (*batch, error) {
+	b := &batch{annealer: a, shared: append(a.bringGroups(components, spreads), a.start.Inputs()...)}
+	from := a.drawKey()
+	if z != nil {
+		from = programs.Brought("z", z, a.together, a.ofStart.Rank())
+	}
+	begin := b.newProgram("begin annealing", a.buildStart, from, programs.Brought("t", []float32{t}, 1))
+	b.on = a.device.ForChains(begin)
+	out, err := b.on.Run(begin)
+	if err != nil {
+		return nil, err
+	}
+	b.z, b.v, b.slope, b.logWeights = out[0], out[1], out[2], out[3]
+	return b, nil
+}
+
+func (b *batch) close() { backend.Release(b.z, b.v, b.slope, b.logWeights) }
+
+func (b *batch) newProgram(name string, build func(programs.Nodes) []*Node, in ...programs.Input) programs.Program {
+	return programs.New(name, b.source, slices.Concat(b.shared, in), build)
+}
+
+// move makes one move at t, takes the weights on to the next t, and returns the mean chance of acceptance.
+func (b *batch) move(ctx context.Context, t, next, stepSize float32) (accepted float64, err error) {
+	out, err := b.on.Read(b.newProgram("anneal", b.buildMove, programs.State("z", &b.z), programs.State("v", &b.v), programs.State("slope", &b.slope),
+		programs.State("weights", &b.logWeights), b.drawKey(), programs.Brought("settings", []float32{t, next - t, stepSize}, 3)))
+	if err != nil {
+		return 0, err
+	}
+	return float64(out[0]), ctx.Err()
+}
+
+// weigh returns the coordinates of the draws, and their weights with the factor that leads from t = 1 to the blend.
+func (b *batch) weigh() (*weighted, error) {
+	table, err := b.on.Read(b.newProgram("weigh annealed draws", b.buildEnd, programs.Kept("z", &b.z), programs.Kept("weights", &b.logWeights)))
+	if err != nil {
+		return nil, err
+	}
+	return b.readTable(table, b.together, 0)
+}
+
+// buildCoordinates builds those of draws [n, rank] from their z.
+func (a *annealer) buildCoordinates(n programs.Nodes, z *Node) *Node {
+	return a.ofStart.Colour(Mul(z, n["spreads"]), n["components"])
+}
+
+// buildTarget builds the density of z at a t, [1]. Its gradient takes the draw's own component for g, which spares most of the products. The
+// Metropolis test has the true value, so the moves stay exact.
+func (a *annealer) buildTarget(n programs.Nodes, t *Node) samplers.Target {
+	network := models.At(a.Network, n.Weights(a.Network))
+	logNormal := func(z *Node) *Node { return MulScalar(ReduceSum(Square(z), 1), -0.5) }
+	v := func(z *Node) *Node {
+		u, own := a.buildCoordinates(n, z), logNormal(z)
+		x := a.Coordinates.BuildEmbed(u)
+		logStart := Add(own, StopGradient(Sub(a.start.In(n).LogDensity(u), own)))
+		return a.bar(x, MulScalar(Add(network(x), logStart), -a.Beta))
+	}
+	return samplers.Target{Path: samplers.Path{LogRef: logNormal, V: v}, Beta: BroadcastToDims(t, a.together)}
+}
+
+// buildStart builds z, V with its gradient, and the log weights at the first t.
+func (a *annealer) buildStart(n programs.Nodes) []*Node {
+	z, rank := n["z"], a.ofStart.Rank()
+	if z == nil {
+		z = samplers.NewSource(n["key"], dtypes.Float32, samplers.NormalCount(a.together, rank)).Normal(a.together, rank)
+	}
+	p := a.buildTarget(n, OnesLike(n["t"])).At(z)
+	return []*Node{z, p.V, Add(p.Grad, z), Mul(p.V, n["t"])}
+}
+
+// buildMove builds one move, and the weights at the next t. Its result is the mean chance of acceptance.
+func (a *annealer) buildMove(n programs.Nodes) []*Node {
+	setting := func(i int) *Node { return Slice(n["settings"], AxisElem(i)) }
+	t, toNext, stepSize := setting(0), setting(1), setting(2)
+	kernel, target, rank := samplers.HMC{Leapfrogs: leapfrogs}, a.buildTarget(n, t), a.ofStart.Rank()
+	random := samplers.NewSource(n["key"], dtypes.Float32, samplers.StepCount(kernel, a.together, rank)+a.together)
+	noise := random.Step(kernel, a.together, rank)
+	z, wideT := n["z"], Reshape(t, 1, 1)
+	p := samplers.Point{X: z, V: n["v"], LogP: Add(target.LogRef(z), Mul(t, n["v"])), Grad: Sub(Mul(wideT, n["slope"]), z)}
+	p, info := kernel.Step(target, p, Mul(stepSize, AddScalar(random.Uniform(a.together), 0.5)), noise) // Components want different steps.
+	n["z"], n["v"], n["slope"] = p.X, p.V, Div(Add(p.Grad, p.X), wideT)
+	n["weights"] = Add(n["weights"], Mul(toNext, p.V))
+	chance := Where(IsFinite(info.AcceptProb), info.AcceptProb, ZerosLike(info.AcceptProb))
+	return []*Node{programs.Vector(ReduceAllMean(chance))}
+}
+
+// buildEnd builds the table of [weigher.readTable].
+func (a *annealer) buildEnd(n programs.Nodes) []*Node {
+	u := a.buildCoordinates(n, n["z"])
+	logRatio := Sub(a.Mixture.LogDensity(a.Coordinates.BuildEmbed(u)), a.start.In(n).LogDensity(u))
+	logWeights := Add(n["weights"], MulScalar(logRatio, 1-a.Beta))
+	return []*Node{buildTable(u, logWeights, logWeights)}
+}

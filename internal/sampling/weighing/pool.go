@@ -1,0 +1,73 @@
+package weighing
+
+import (
+	"math"
+	"slices"
+
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+)
+
+// This file decides how many weighted draws some samples need.
+
+const (
+	// minPoolSize samples are chosen even if fewer are wanted, since a choice among m effective draws has a bias of the order 1/m.
+	minPoolSize = 100
+	// Repeated draws may raise the variance of a mean over the samples by maxInflation, which about 4 % of repeats do. Draws of the mixture
+	// itself are cheap, so up to cheapDraws for each sample go on to idealInflation.
+	maxInflation, idealInflation, cheapDraws = 0.1, 0.002, 16
+	// After so many draws for each sample, the heavy ones are repeated all the same.
+	maxDrawsPerSample = 2000
+	// The annealed draws for each sample make at most so many moves in all, or more if these move fewer numbers. Their copies then part.
+	movesPerSample, numbersPerSample = 96, 96 * 128
+)
+
+// A pool has the draws of one method from which samples are chosen.
+type pool struct {
+	Findings
+	sample          *importance.PrioritySample[[]float32] // of the items of [weighted]
+	size            int                                   // of the sample
+	draws, maxDraws int
+	logWeights      []float64 // of the draws that have measured Z
+	weights         int       // fewer than the draws if these are thinned
+}
+
+// newPool returns an empty pool for n samples of some coordinates.
+func newPool(found Findings, n, rank int) *pool {
+	size := max(n, minPoolSize)
+	p := &pool{Findings: found, sample: importance.NewPrioritySample[[]float32](size), size: size, maxDraws: maxDrawsPerSample * size}
+	if found.StepSizes != nil {
+		p.maxDraws = max(movesPerSample, numbersPerSample/rank) * size / len(found.StepSizes)
+	}
+	return p
+}
+
+func (p *pool) add(some *weighted, stream *rng.Stream) {
+	p.draws, p.weights = p.draws+some.draws, p.weights+len(some.logWeights)
+	for i, logWeight := range some.logWeights {
+		if !math.IsInf(logWeight, -1) {
+			p.sample.Add(logWeight, stream.Float64(), func() []float32 { return slices.Clone(some.items[i]) })
+		}
+	}
+}
+
+// logMean returns the logarithm of the mean weight, which estimates log Z.
+func (p *pool) logMean() float64 { return p.sample.LogSum() - math.Log(float64(p.weights)) }
+
+// isFull reports whether further draws are not worth their time.
+func (p *pool) isFull() bool {
+	allowed := maxInflation
+	if p.StepSizes == nil && p.draws < cheapDraws*p.size {
+		allowed = idealInflation
+	}
+	return p.draws >= p.maxDraws || p.sample.ESS() >= float64(p.size) && p.sample.Inflation() <= allowed
+}
+
+// resample returns the items of all samples, in random order.
+func (p *pool) resample(stream *rng.Stream) (samples [][]float32) {
+	chosen := p.sample.Resample(stream.Float64())
+	for _, i := range stream.Perm(p.size) {
+		samples = append(samples, chosen[i])
+	}
+	return samples
+}
