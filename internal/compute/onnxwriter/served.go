@@ -114,7 +114,7 @@ func (w *writer) translateServed(p pair, in []string) string {
 		const near = 1.0 / 32
 		small := w.op("Min", w.op("Max", in[0], number(-near)), number(near))
 		lost := w.op("Sub", small, w.op("Sub", w.op("Add", small, number(1)), number(1)))
-		return w.op("Add", w.op("Log", w.op("Add", in[0], number(1))), lost)
+		return w.op("Add", w.op("Log", w.op("Add", w.op("Sub", in[0], lost), number(1))), lost) // This sum is exact, also for a reader with log1p.
 	case "Where": // ONNX Runtime has none of truth values.
 		if n.DType == "Bool" {
 			return w.op("Or", w.op("And", in[0], in[1]), w.op("And", w.op("Not", in[0]), in[2]))
