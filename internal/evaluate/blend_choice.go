@@ -120,7 +120,7 @@ func (e Evaluator) readBothEnergies(l engine.Learner, d *datasets.Dataset, n int
 	var rows []float64
 	for i := range n {
 		if rows = append(rows, d.Row(i*d.N()/n)...); len(rows) >= subset.MaxBlock || i == n-1 {
-			mixture, rows = append(mixture, model.MixtureOfBlend(e.Model).LogDensities(rows)...), rows[:0]
+			mixture, rows = append(mixture, model.EvaluateMixtureOfBlend(e.Model, rows)...), rows[:0]
 		}
 	}
 	floats.Scale(-1, mixture)
@@ -195,6 +195,6 @@ func (e Evaluator) missesFarMass(ctx context.Context, b *backend.Backend, w mode
 	for _, i := range importance.Systematic(weights.Shares, resampled, 0.5) {
 		states = append(states, s.x[i*dim:][:dim]...)
 	}
-	missed, err := e.findMissedMass(ctx, b, model.BlendSpec(e.Model, e.Spec(), beta).Energy(), w.Theta, backend.To64(states), weights.LogZ, 1)
+	missed, err := e.findMissedMass(ctx, b, model.BlendSpec(e.Model, e.Spec(), beta), w.Theta, backend.To64(states), weights.LogZ, 1)
 	return missed != nil, err
 }

@@ -3,6 +3,7 @@ package evaluate
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"math"
 	"slices"
 
@@ -17,7 +18,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -50,7 +50,7 @@ func (e Evaluator) findsFarMass(ctx context.Context, b *backend.Backend, w model
 		return false
 	}
 	reportActivity(ctx, "the search for mass far from the rows")
-	missed, err := e.findMissedMass(ctx, b, spec.Energy(), w.Theta, backend.To64(s.X), logZ-model.LogZOffset(e.Model), 1)
+	missed, err := e.findMissedMass(ctx, b, spec, w.Theta, backend.To64(s.X), logZ-model.LogZOffset(e.Model), 1)
 	if err != nil && ctx.Err() == nil {
 		ev.Notes = append(ev.Notes, "no search for mass far from the rows: "+err.Error())
 	}
@@ -69,17 +69,18 @@ func MeasureMassBeyondWall(ctx context.Context, b *backend.Backend, m *model.Mod
 	spec := m.Spec()
 	spec.Flat = slices.Clone(spec.Flat)
 	spec.Flat[len(spec.Flat)-1] *= widening
-	missed, err := New(m).findMissedMass(ctx, b, spec.Energy(), theta, backend.To64(samples), logZ, widening)
+	missed, err := New(m).findMissedMass(ctx, b, spec, theta, backend.To64(samples), logZ, widening)
 	if missed == nil {
 		return 0, err
 	}
 	return missed.Expected, nil
 }
 
-// findMissedMass searches an energy for mass far from the rows that its samples [n·dim] and their log Z lack; nil if it finds none. The
+// findMissedMass searches the energy of chains for mass far from the rows that samples [n·dim] and their log Z lack; nil if it finds none. The
 // search begins at the radius of the wall times widening.
-func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, whole models.Energy, theta []float32, samples []float64, logZ, widening float64) (*tempering.Elsewhere, error) {
+func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, spec engine.Spec, theta []float32, samples []float64, logZ, widening float64) (*tempering.Elsewhere, error) {
 	wall, region := e.findFarRegion()
+	whole := spec.Energy()
 	compiled := &engine.Programs{}
 	defer compiled.Close()
 	in, bounds := model.CoordinatesOf(e.Model), model.BoundsOf(e.Model)
@@ -99,7 +100,17 @@ func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, whole
 	}
 	dim := e.Data.Dim - in.Constraints()
 	stream := rng.New(e.Config.Seed, rng.Evaluate, farStream, 0)
-	logMass, err := farmass.Search(ctx, farmass.Whiten(energy, wall[:dim], wall.Factor(dim)), widening*wall.Radius(), model.FindOutliers(e.Model, wall), region, stream)
+	search := func() (float64, error) {
+		return farmass.Search(ctx, farmass.Whiten(energy, wall[:dim], wall.Factor(dim)), widening*wall.Radius(), model.FindOutliers(e.Model, wall), region, stream)
+	}
+	var logMass float64
+	var err error
+	if blend, isBlend := spec.Network.(flat.Blend); isBlend { // The choice of its β has searched it already.
+		box, _ := e.Config.Sampler.Bounds()
+		logMass, err = model.RememberFarMass(e.Model, theta, fmt.Sprint(blend.Beta, widening, box, e.Config.Seed, e.Data.N(), e.Test.N()), search)
+	} else {
+		logMass, err = search()
+	}
 	if err != nil || math.IsInf(logMass, -1) {
 		return nil, err
 	}

@@ -32,6 +32,7 @@ const (
 type studentState struct {
 	base  *students.Mixture                 // nil for other bases
 	large func(em.Device) *students.Mixture // see [studentMixtures.largeMixture]; the device may be nil
+	known *blendMemos
 }
 
 // studentMixtures fits them to the training rows of a model.
@@ -48,6 +49,7 @@ func HasStudentBase(m *Model) bool { return m.students.base != nil }
 // setLarge takes the large mixture of a trained model. A new one that may become a blend fits it when it is first needed.
 func (st studentMixtures) setLarge() {
 	m := st.model
+	st.known = &blendMemos{}
 	if m.facts != nil {
 		st.large = func(em.Device) *students.Mixture { return m.facts.large }
 		return
@@ -152,7 +154,7 @@ func (st studentMixtures) fitLarge(noise float64, device em.Device) (*students.M
 	large = st.ofStates(large)
 	inside := 1.0
 	if m.bounds().HasBounds() {
-		states, _ := m.drawInside(large, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 0), domain.CountedDraws)
+		states := m.drawInside(large, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 0), domain.CountedDraws)
 		inside = float64(max(1, len(states)/m.Data.Dim)) / domain.CountedDraws
 	}
 	return large.Scale(-math.Log(inside) - m.coordinates.LogVolume()), nil

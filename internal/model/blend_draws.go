@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -57,21 +58,38 @@ func (s smallMixture) Draw(stream *rng.Stream, n int) (draws, logs []float64) {
 	return draws, s.LogDensities(draws)
 }
 
-// drawInside returns those of n draws of a mixture that lie within the model's bounds, as states that float32 holds exactly, and the lower
-// bounds of their log q.
-func (m *Model) drawInside(q BlendMixture, stream *rng.Stream, n int) (states, lowerLogs []float64) {
-	draws, logs := q.Draw(stream, n)
+// drawInside returns those of n draws of a mixture that lie within the model's bounds, as states that float32 holds exactly.
+func (m *Model) drawInside(q BlendMixture, stream *rng.Stream, n int) (states []float64) {
+	draws, _ := q.Draw(stream, n)
 	draws = backend.Single(m.coordinates.Embed(draws))
-	dim, bounds := m.Data.Dim, m.bounds()
+	bounds := m.bounds()
 	if !bounds.HasBounds() {
-		return draws, logs
+		return draws
 	}
-	for i, lower := range logs {
-		if state := draws[i*dim:][:dim]; bounds.Outside(state) < 0 {
-			states, lowerLogs = append(states, state...), append(lowerLogs, lower)
+	for state := range slices.Chunk(draws, m.Data.Dim) {
+		if bounds.Outside(state) < 0 {
+			states = append(states, state...)
 		}
 	}
-	return states, lowerLogs
+	return states
+}
+
+// blendMemos have what the checks of a training, the choice of β and the evaluation would each compute again.
+type blendMemos struct {
+	logDensities fitonce.Memo[[]float64]
+	farMass      fitonce.Memo[float64]
+}
+
+// EvaluateMixtureOfBlend returns log q at states [n·dim], [n]. It remembers the last results.
+func EvaluateMixtureOfBlend(m *Model, states []float64) []float64 {
+	logs, _ := m.students.known.logDensities.Of(states, "", func() ([]float64, error) { return MixtureOfBlend(m).LogDensities(states), nil })
+	return slices.Clone(logs)
+}
+
+// RememberFarMass returns the result of a search of some weights for mass far from the rows. It calls search unless one with the same
+// settings has been made.
+func RememberFarMass(m *Model, theta []float32, settings string, search func() (float64, error)) (float64, error) {
+	return m.students.known.farMass.Of(backend.To64(theta), settings, search)
 }
 
 // BlendDraws has those of some draws of a blend's mixture that lie within the model's bounds.
@@ -85,8 +103,8 @@ type BlendDraws struct {
 // DrawMixtureOfBlend makes n draws, which are the same in every call.
 func DrawMixtureOfBlend(m *Model, n int) *BlendDraws {
 	q := MixtureOfBlend(m)
-	states, _ := m.drawInside(q, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 1), n)
-	d := &BlendDraws{X: backend.To32(states), LogQ: q.LogDensities(states)}
+	states := m.drawInside(q, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 1), n)
+	d := &BlendDraws{X: backend.To32(states), LogQ: EvaluateMixtureOfBlend(m, states)}
 	d.LogFactor = math.Log(float64(len(d.LogQ))/float64(n)) + m.measureLogMass(q)
 	return d
 }

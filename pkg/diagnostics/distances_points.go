@@ -77,12 +77,17 @@ func (p points) kernel(h float64) func(out []float64, i int) {
 	}
 	return func(out []float64, i int) {
 		a := p.numbers[i]
-		for j := range out {
-			d2, b := 0.0, p.numbers[j][:len(a)]
+		row := func(j int) []float64 { return p.numbers[min(j, len(out)-1)] }
+		for j := 0; j < len(out); j += 4 { // Each addition of one sum waits for the one before.
+			b, c, d, e := row(j)[:len(a)], row(j + 1)[:len(a)], row(j + 2)[:len(a)], row(j + 3)[:len(a)]
+			var toB, toC, toD, toE float64
 			for k, v := range a {
-				d2 += (v - b[k]) * (v - b[k])
+				toB += (v - b[k]) * (v - b[k])
+				toC += (v - c[k]) * (v - c[k])
+				toD += (v - d[k]) * (v - d[k])
+				toE += (v - e[k]) * (v - e[k])
 			}
-			out[j] = d2
+			copy(out[j:], []float64{toB, toC, toD, toE})
 		}
 		gaussians(out, h)
 	}
