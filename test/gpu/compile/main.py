@@ -39,7 +39,7 @@ CIFAR = shlex.quote(str(WORK / "cifar-size.yaml"))
 CIFAR_FILES = f"--set data.path={shlex.quote(str(WORK / 'cifar10'))}"
 LAPTOP, EIGHT, GROUPED = "U-Net for a laptop", "U-Net, eight shards on one card", "grouped convolutions, bf16"
 SYNC, SYNC_GROUPS = "groups in bfloat16", 2
-LARGE = "large mixture"  # whose fit screens its rows on the card
+LARGE = "large mixture"  # whose fit screens its rows on the card, and whose blend is drawn there
 TRAININGS = {
     "two moons": f"examples/two-moons.yaml {SHORT}",
     "two moons, bf16": f"examples/two-moons.yaml {SHORT} --set backend.precision=bf16",
@@ -121,7 +121,7 @@ def prepare(packages: Path) -> dict[str, str]:
     run(sys.executable, "-c", particles, WORK / "particles.npy", env=os.environ | {"PYTHONPATH": str(packages)})
     wide = "import sys, numpy as n; n.save(sys.argv[1], n.random.default_rng(0).normal(size=(1000, 32)).astype('float32'))"
     run(sys.executable, "-c", wide, WORK / "wide.npy", env=os.environ | {"PYTHONPATH": str(packages)})
-    (WORK / "wide.yaml").write_text("data: {path: wide.npy}\nmodel: {kind: mlp, base: student}\n")
+    (WORK / "wide.yaml").write_text("data: {path: wide.npy}\nmodel: {kind: mlp, base: student, blend: true}\n")
     write_cifar(WORK / "cifar10")
     write_rings(WORK)
     (WORK / "dev").mkdir(exist_ok=True)
@@ -166,6 +166,24 @@ def folder_of(name: str) -> Path:
     return folder
 
 
+def record_blend(trained: Path, folder: Path, env: dict[str, str]) -> None:
+    """Adds the programs of each method that samples a blend. The stand-in's weights are all equal, so its evaluation chooses the first."""
+    file = trained / "evaluation.json"
+    evaluation = json.loads(file.read_text())
+    methods = {"thin": {"thinned": True}, "anneal": {"annealing_step_sizes": [0.1] * 8}}
+    for word, method in methods.items():
+        file.write_text(json.dumps(evaluation | {"explorer": "none", "importance": method}))
+        recorded = folder / word
+        recorded.mkdir()
+        command = ["sample", "--run", trained, "--samples", "1", "--out", recorded / "one.npz", "--backend", "xla:cuda"]
+        run(COORDINATOR, *command, env=env | {"STANDIN_OUT": str(recorded)})
+        programs = list(recorded.glob(f"*{word}*.mlir"))
+        if not programs:
+            sys.exit(f"gpu-compile: {LARGE}: the card has not run the programs that {word} the draws of a blend")
+        for program in programs:
+            program.rename(folder / program.name)
+
+
 def record(name: str, env: dict[str, str]) -> Recording:
     folder = folder_of(name)
     with tempfile.TemporaryDirectory() as out:  # a run of CIFAR's size writes 0.8 GB of past models
@@ -175,6 +193,8 @@ def record(name: str, env: dict[str, str]) -> Recording:
             sets = f"{EVERY} --set train.steps={8 if name in (LAPTOP, EIGHT) else 60 if name.startswith('CIFAR') else 300}"  # so that some steps save no past model
             command = ["train", *shlex.split(TRAININGS[name]), *sets.split(), "--quiet", "--out", f"{out}/run"]
         run(COORDINATOR, *command, "--backend", "xla:cuda", env=env | {"STANDIN_OUT": str(folder)})
+        if name == LARGE:
+            record_blend(Path(out, "run"), folder, env)
     calls = [(what, int(n), rest) for what, n, rest in (line.split(" ", 2) for line in next(folder.glob("calls.*")).read_text().splitlines())]
     flags = next(rest for what, _, rest in calls if what == "flags")
     flags = " ".join(flag for flag in flags.split() if "cuda_data_dir" not in flag)
