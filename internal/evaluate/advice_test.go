@@ -58,7 +58,7 @@ func TestAdvice(t *testing.T) {
 func TestMoreStepsAreAdvisedOnlyIfHeldOutRowsGain(t *testing.T) {
 	t.Parallel()
 	for name, text := range map[string]string{"an energy": modeltest.Small, "a field": modeltest.SmallField} {
-		e := New(modeltest.Build(t, text))
+		e := New(modeltest.Build(t, text, "optimizer.lr=0.005")) // near the default of both
 		for _, ev := range []*Evaluation{
 			{Step: 30, lossTrend: trendFalling},
 			{Step: 30, lossTrend: trendFalling, Kept: new(20)},
