@@ -21,14 +21,14 @@ from benchmarks.speed.asked_models import TABLE, open_model
 from benchmarks.speed.bench import Bench, Row, run_quietly
 
 SIZES = {  # the numbers of rows of each work, by the model
-    "energy": {"small": (1, 1000, 100_000)},
-    "log_prob": {"small": (1, 100_000), "wide": (1, 1000), TABLE: (1, 1000)},
-    "gaps": {"small": (1, 100), "sixty": (1, 20), "wide": (1, 10), TABLE: (1, 100)},
+    "energy": {"small": (1, 1000, 100_000), "wide": (1, 1000)},
+    "log_prob": {"small": (1, 100_000), TABLE: (1, 1000)},
+    "gaps": {"small": (1, 100), "sixty": (1, 20), "wide": (1, 10), TABLE: (1, 100)},  # energies, which need no log Z
     "fill": {"small": (1, 100), "sixty": (1, 20), "wide": (1, 10), TABLE: (1, 100)},
     "sample": {"small": (1, 10_000), "wide": (1, 100), TABLE: (1, 1000)},
     "outlier_score": {TABLE: (1, 1000)},
 }
-COMMANDS = {"energy": ["energies"], "log_prob": ["energies", "--log-prob"], "gaps": ["energies", "--log-prob"], "fill": ["fill"],
+COMMANDS = {"energy": ["energies"], "log_prob": ["energies", "--log-prob"], "gaps": ["energies"], "fill": ["fill"],
             "outlier_score": ["energies", "--outliers"]}
 LIBRARIES = {"onnxruntime": "onnxruntime", "GaussianMixture": "sklearn.mixture", "KNNImputer": "sklearn.impute",
              "IsolationForest": "sklearn.ensemble", "pyarrow": "pyarrow.parquet, pyarrow.csv"}
@@ -111,7 +111,7 @@ def prepare_in_python(bench: Bench, q: Question, n: int, run: Any) -> Callable[[
     if q.work == "sample":
         return lambda: run.sample(n, seed=1)
     rows = open_model(bench, q.model).pick_input(n, has_gaps=q.has_gaps)
-    return functools.partial(getattr(run, "log_prob" if q.work == "gaps" else q.work), rows)
+    return functools.partial(getattr(run, "energy" if q.work == "gaps" else q.work), rows)
 
 
 def time_go(bench: Bench, q: Question, n: int, is_first: bool) -> float:
@@ -195,11 +195,12 @@ def marginalise(mixture: Any, row: np.ndarray) -> float:
 
 
 def list_rows_of_reading(bench: Bench, ending: str) -> Iterator[Row]:
-    """Kelvin makes checked rows of float64, and pyarrow columns in the type of the file. Python passes files to the program unread."""
+    """Kelvin makes checked rows of float64, and pyarrow columns in the type of the file. The command also writes their squared lengths.
+    Python passes files to the program unread."""
     stem = f"read/{ending}-{TABLE_SHAPE[0]}"
     in_go = functools.cache(lambda: run_in_go(bench, 2, "read", write_table(bench, ending)))
     in_arrow = functools.cache(lambda: time_pyarrow(bench, ending))
-    yield Row(f"{stem}/command/first", lambda: bench.time_command("data", "show", write_table(bench, ending)),
+    yield Row(f"{stem}/command/first", lambda: bench.time_command("energies", write_table(bench, ending), "--energy", "harmonic"),
               {"pyarrow": lambda: time_import(bench, "pyarrow") + in_arrow()[0]})
     yield Row(f"{stem}/go/first", lambda: in_go()[0], {"pyarrow": lambda: in_arrow()[0]})
     yield Row(f"{stem}/go/second", lambda: in_go()[1], {"pyarrow": lambda: in_arrow()[1]})

@@ -19,7 +19,7 @@ from typing import NamedTuple
 from benchmarks.program import built, processor_time
 from benchmarks.speed.bench import Bench, Row
 
-SUBJECTS = ["questions"]  # modules with list_rows; they are imported after the threads are limited
+SUBJECTS = ["questions", "samplers"]  # modules with list_rows; they are imported after the threads are limited
 
 
 class Result(NamedTuple):
@@ -35,6 +35,19 @@ def measure(row: Row) -> Result:
     seconds, of_peers = row.kelvin(), {name: timer() for name, timer in row.peers.items()}
     best = min(of_peers, key=of_peers.__getitem__)
     return Result(row.name, seconds, best, of_peers[best])
+
+
+def measure_all(rows: list[Row], limit: float) -> tuple[list[Result], list[str]]:
+    """Returns the results, and a line for each row that has failed, as for a model that refuses its question. It shows its progress."""
+    results, failures = [], []
+    for row in rows:
+        try:
+            results.append(measure(row))
+        except RuntimeError as error:
+            failures.append(f"{row.name}: {error}")
+        else:
+            print(f"{processor_time():.0f} s", format_result(results[-1], limit), file=sys.stderr, flush=True)
+    return results, failures
 
 
 def bound_ratio(result: Result, limit: float) -> float:
@@ -81,14 +94,12 @@ def main() -> None:
         if unmatched := [pattern for pattern in args.patterns if not fnmatch.filter((row.name for row in rows), pattern)]:
             works = ", ".join(dict.fromkeys(row.name.partition("/")[0] for row in rows))
             parser.error(f"no row matches {unmatched[0]}, want work/input/interface/call with the works {works}")
-        results = []
-        for row in rows:
-            if any(fnmatch.fnmatchcase(row.name, pattern) for pattern in args.patterns):
-                results.append(measure(row))
-                print(f"{processor_time():.0f} s", format_result(results[-1], bench.limit), file=sys.stderr, flush=True)
+        results, failures = measure_all([row for row in rows if any(fnmatch.fnmatch(row.name, pattern) for pattern in args.patterns)], args.limit)
     print("| row | Kelvin, ms | peer | its ms | ratio |\n|---|---|---|---|---|")
     for result in sorted(results, key=lambda result: -bound_ratio(result, args.limit)):
         print(format_result(result, args.limit))
+    if failures:
+        sys.exit("\n".join(failures))
 
 
 if __name__ == "__main__":

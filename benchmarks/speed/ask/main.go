@@ -98,9 +98,9 @@ func timeQuestions(ctx context.Context, c *clock, work, dir, rowsFile string, si
 
 func ask(ctx context.Context, m *kelvin.Model, work string, rows [][]float64) (err error) {
 	switch work {
-	case "energy":
+	case "energy", "gaps":
 		_, err = m.Energy(ctx, rows)
-	case "log_prob", "gaps":
+	case "log_prob":
 		_, err = m.LogProb(ctx, rows)
 	case "fill":
 		_, err = m.Density().Fill(ctx, rows, kelvin.FillOptions{})
