@@ -123,7 +123,7 @@ class ChainProcess:
             return
         with contextlib.suppress(OSError):
             _program.interrupt(self._process)
-        _program._end(self._process, self._errors)
+        _program.end(self._process, self._errors)
         self.weights = {}
         self.states, self.contexts = np.empty(0, "<f4"), np.empty((0, 0), "<f4")
         self._memory.close()

@@ -216,6 +216,19 @@ def _read(stream: IO[bytes], lines: queue.SimpleQueue[_Line]) -> None:
     lines.put(None)
 
 
+def end(process: subprocess.Popen[bytes], errors: IO[bytes]) -> None:
+    """Closes the input of a session, which ends it."""
+    for stream in (process.stdin, process.stdout, errors):
+        if stream:
+            with contextlib.suppress(OSError):
+                stream.close()
+    try:
+        process.wait(5)
+    except subprocess.TimeoutExpired:
+        process.kill()
+        process.wait()
+
+
 def warn(text: str) -> None:
     """Issues a warning that points to the user's line that called this package."""
     level, frame = 1, sys._getframe()

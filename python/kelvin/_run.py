@@ -341,14 +341,14 @@ class Run:
     def _sample_in_session(self, fields: dict[str, Any]) -> tuple[dict[str, Any], _session.Arrays, dict[str, _session.Deferred]]:
         """Answers a request for samples. The energies of a table take longer than its samples, so the last result has the attributes of
         Samples that are computed when they are read."""
-        slot, deferred = self._slot(), {}
+        slot = self._slot()
         with slot.lock:
             found, arrays = self._ask("sample", trajectory_if_any=True, **fields)
             if not found.get("energies_deferred"):
-                return found, arrays, deferred
+                return found, arrays, {}
             twin = copy.copy(self)  # It keeps the folder of a pickle, but not the session.
             x = arrays["x"].copy()  # The caller may change the samples.
-            deferred["energy"] = slot.defer(lambda: twin.folder, lambda session: _score_samples(session, x))
+            deferred = {"energy": slot.defer(lambda: twin.folder, lambda session: _score_samples(session, x))}
             if "trajectory" in arrays:
                 chains = arrays["trajectory"].copy()
                 deferred["sample_stats"] = slot.defer(lambda: twin.folder, lambda session: {"energy": _score_samples(session, chains)})

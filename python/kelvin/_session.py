@@ -12,7 +12,7 @@ import tempfile
 import threading
 import weakref
 from collections.abc import Callable
-from typing import IO, Any
+from typing import Any
 
 import numpy as np
 
@@ -53,7 +53,7 @@ class Session:
         self._process = _program.start("session", *model, stdout=subprocess.PIPE, stderr=self._errors)
         self._lock = threading.RLock()
         self._is_in_step = True
-        self.close = weakref.finalize(self, _end, self._process, self._errors)
+        self.close = weakref.finalize(self, _program.end, self._process, self._errors)
         self.ready = self._exchange([])[0]  # describes the model
 
     def ask(self, call: str, **fields: Any) -> tuple[_program.Event, Arrays]:
@@ -108,19 +108,6 @@ class Session:
     @property
     def alive(self) -> bool:
         return self._is_in_step and self._process.poll() is None
-
-
-def _end(process: subprocess.Popen[bytes], errors: IO[bytes]) -> None:
-    """Closes the input of a session, which ends it."""
-    for stream in (process.stdin, process.stdout, errors):
-        if stream:
-            with contextlib.suppress(OSError):
-                stream.close()
-    try:
-        process.wait(5)
-    except subprocess.TimeoutExpired:
-        process.kill()
-        process.wait()
 
 
 class Slot:
