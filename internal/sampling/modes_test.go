@@ -2,15 +2,18 @@ package sampling
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"testing"
 
 	. "github.com/gomlx/gomlx/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -116,6 +119,45 @@ func TestEveryPlanSearches(t *testing.T) {
 				t.Errorf("%s, mean %.0f; want log Z 0 and 1000", s.Verdict(), s.Mean[0])
 			}
 		})
+	}
+}
+
+// Short chains without a ladder get a short search, which still sees a far mode, and starts them at a mode that is far from 0.
+func TestShortChainsGetAShortSearch(t *testing.T) {
+	type hidden = models.Energy
+	rastrigin := struct{ hidden }{analytic(t, "rastrigin", 10, nil)} // as a user's: nothing is known of it
+	for name, tc := range map[string]struct {
+		energy        models.Energy
+		findReference bool
+		finding       string
+		mean          float64
+	}{
+		"two far modes":   {normals{10, []float64{0.5, 0.5}, []float64{0, 2000}, []float64{1, 1}}, false, "missed_mode", 0},
+		"one far mode":    {normals{10, []float64{1}, []float64{2000}, []float64{1}}, true, "", 2000},
+		"countless modes": {rastrigin, true, "many_modes", math.NaN()},
+	} {
+		o := SampleOptions{Samples: 2000, Burn: 100, Gap: 10, Seed: 1, ReferenceStd: 1, FindReference: tc.findReference, Tempering: tempering.Config{Rungs: 1, Chains: 64},
+			Sampler: samplers.Config{Kind: "mala", Steps: 5, StepSize: schedules.Constant(0.3)}}
+		if math.IsNaN(tc.mean) {
+			o.Sampler.StepSize = schedules.Constant(1e-3)
+		}
+		var searched uint64
+		ctx := WithJob(t.Context(), Job{Searching: func(p posterior.Progress) { searched = max(searched, p.Gradients) }})
+		s, err := SampleEnergy(ctx, testBackend(t, backend.Go), tc.energy, o)
+		if err != nil {
+			t.Fatal(name, err)
+		}
+		const ofChains = (64*100 + 2000*10) * 5
+		if searched == 0 || searched > ofChains/8 {
+			t.Errorf("%s: a search of %d evaluations for chains of %d", name, searched, ofChains)
+		}
+		found := slices.ContainsFunc(s.Round.Advice(), func(a tempering.Advice) bool { return a.Code == tc.finding })
+		if tc.finding == "" {
+			found = strings.HasPrefix(s.Verdict(), "mixes:")
+		}
+		if !found || math.Abs(s.Mean[0]-tc.mean) > 4/math.Sqrt(2000) { // the samples are nearly independent
+			t.Errorf("%s: mean %.3f, %s; want %g and the finding %q", name, s.Mean[0], s.Verdict(), tc.mean, tc.finding)
+		}
 	}
 }
 

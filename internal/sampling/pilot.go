@@ -1,6 +1,7 @@
 package sampling
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -54,11 +55,24 @@ func (o SampleOptions) runPilot(ctx context.Context, b *backend.Backend, e model
 	o.recorder = nil
 	energy, values := o.target(host)
 	p.Values = values
-	pilot, err := posterior.RunPilot(ctx, energy, e.Dim(), p)
+	pilot, err := posterior.RunPilot(ctx, energy, e.Dim(), p, o.describePlainChains())
 	if errors.Is(err, posterior.ErrNoSupport) {
 		return nil, nil
 	}
 	return pilot, err
+}
+
+// describePlainChains returns the job of chains without a ladder; nil for a ladder.
+func (o SampleOptions) describePlainChains() *posterior.PlainChains {
+	if o.Tempering.Rungs > 1 {
+		return nil
+	}
+	samples, steps := float64(o.Samples), float64(o.Sampler.Steps)
+	all := samples * steps
+	if !o.Sampler.Settles() {
+		all = float64(o.Tempering.Chains)*float64(o.Burn)*steps + samples*cmp.Or(float64(o.Thin), float64(o.Gap)*steps)
+	}
+	return &posterior.PlainChains{Gradients: all * float64(max(1, o.Sampler.LeapfrogSteps)), NeedStarts: o.FindReference}
 }
 
 // chooseReference sets the reference from the box or from the pilot, and reports whether it is the pilot's. Unless the ladder adapts, it is a

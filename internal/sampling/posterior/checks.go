@@ -24,7 +24,7 @@ func (w *openRound) check(r *tempering.Round, newMode bool) {
 	if w.isImproper() {
 		return
 	}
-	if problem := w.missed(r, w.states(0)); problem != "" {
+	if problem := w.missedOf(w.logZOf(r), w.states(0)); problem != "" {
 		ladder.AddCheck(r, advice.Finding{Code: "missed_mode", Level: "bad", Problem: problem, Remedies: []advice.Remedy{giveStarts, narrowSearch}})
 	}
 	if newMode {
@@ -165,12 +165,16 @@ func (w *openRound) unreached(r *tempering.Round) (share float64) {
 	return share
 }
 
-// missed describes a place at which a round has far fewer states than importance sampling promises; "" if there is none.
-func (r *run) missed(round *tempering.Round, states []point) string {
-	all := r.logMass()
-	if round.LogZ != nil {
-		all = round.LogZ.Bridge
+// logZOf returns log Z of a round, or the known mass if it has none.
+func (r *run) logZOf(round *tempering.Round) float64 {
+	if round.LogZ == nil {
+		return r.logMass()
 	}
+	return round.LogZ.Bridge
+}
+
+// missedOf describes a place that has far fewer states than importance sampling promises for the total log mass all; "" if there is none.
+func (r *run) missedOf(all float64, states []point) string {
 	states, z := rng.Evenly(states, 1, maxFitted), make([]float64, r.dim())
 	for _, p := range r.places {
 		expected := math.Exp(p.logMass - all)

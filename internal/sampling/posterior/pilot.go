@@ -27,6 +27,11 @@ const (
 	minPilotGradients, maxPilotGradients = 5e5, 5e6
 	pilotOperations                      = 2e11
 	maxReferenceParts                    = 128 // more take long to compile
+
+	// A pilot of plain chains takes chainsShare of their operations, but may always make the evaluations with which a search of a single mode
+	// ends by itself: those of a few passes, and for each coordinate those of its lines.
+	chainsShare                         = 0.125
+	minSearchPoints, minPointsOfOneAxis = 8000, 200
 )
 
 // PilotVersion is raised by every change to the bits of a pilot's reference. A sampling on the device runs its pilot again when it resumes, and
@@ -36,9 +41,17 @@ const PilotVersion = 2
 // FirstPilotVersion is the earliest that [Options.PilotVersion] can select. It lacks [run.searchByMass].
 const FirstPilotVersion = 1
 
+// PlainChains describes a job of chains without a ladder, whose length limits its pilot.
+type PlainChains struct {
+	Gradients  float64 // of all chains and steps
+	NeedStarts bool    // they start from [Pilot.Mixture]
+}
+
 // RunPilot searches for modes and tempers as [Sample] does, with limited work. Of the options it uses those that describe the density, the
-// seed, Threads and Searching. The energy is not called after it returns.
-func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, error) {
+// seed, Threads and Searching. chains is nil for the pilot of a ladder. The energy is not called after it returns.
+//
+// For short chains it only searches, unless the search cannot describe the density, as in a funnel.
+func RunPilot(ctx context.Context, energy Energy, dim int, o Options, chains *PlainChains) (*Pilot, error) {
 	o = Options{Samples: MinESS, LogZError: LogZError, MaxScans: 2 * minMeasured, Seed: o.Seed, Cost: o.Cost, Values: o.Values, Threads: o.Threads, Searching: o.Searching,
 		Lower: o.Lower, Upper: o.Upper, Prior: o.Prior, Starts: o.Starts, Scale: o.Scale, Names: o.Names, PilotVersion: o.PilotVersion}
 	if err := o.Validate(dim); err != nil {
@@ -46,8 +59,23 @@ func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, e
 	}
 	r := newRun(ctx, energy, dim, o)
 	r.pilot, r.maxGradients = true, uint64(max(pilotOperations/r.cost, minPilotGradients))
+	if chains != nil {
+		r.maxGradients = uint64(min(float64(r.maxGradients), r.limitSearch(*chains)/searchTime))
+	}
 	if err := r.advance(ctx, annealing); err != nil {
 		return nil, err
+	}
+	if r.maxGradients < minPilotGradients {
+		if heaviest := r.places[0]; r.isImproper() || heaviest.isolated && (!chains.NeedStarts || heaviest.effective >= likeNormal) {
+			return &Pilot{r}, ctx.Err()
+		}
+		r.maxGradients = minPilotGradients
+		if r.cutShort {
+			r.phase = searching
+		}
+		if err := r.advance(ctx, annealing); err != nil {
+			return nil, err
+		}
 	}
 	r.gradients, r.maxGradients = 0, min(r.maxGradients, maxPilotGradients)
 	if err := r.advance(ctx, finished); err != nil {
@@ -56,22 +84,33 @@ func RunPilot(ctx context.Context, energy Energy, dim int, o Options) (*Pilot, e
 	return &Pilot{r}, ctx.Err()
 }
 
+// limitSearch returns the evaluations that a search may make for some chains. It spends more on each than they do.
+func (r *run) limitSearch(chains PlainChains) float64 {
+	dim := float64(r.dim())
+	return max(chainsShare*chains.Gradients*(1-costOfCoordinate*dim/r.cost), minSearchPoints+minPointsOfOneAxis*dim)
+}
+
 // Improper is as in [Result].
-func (p *Pilot) Improper() string { return p.run.result.Improper }
+func (p *Pilot) Improper() string { return p.run.noIntegral.String() }
 
 // ListFindings returns what the search has found out about itself and the support.
 func (p *Pilot) ListFindings() []advice.Finding { return p.run.searchAdvice() }
 
-// Mixture returns the fitted reference as normal distributions in the coordinates of the user; nil if there is no valid one.
+// Mixture returns the fitted reference, or after a mere search the modes, as normal distributions in the coordinates of the user; nil if there
+// is no valid one.
 func (p *Pilot) Mixture() *models.NormalMixture {
 	r := p.run
 	if r.isImproper() {
 		return nil
 	}
+	fit := r.fit
+	if fit == nil {
+		fit = r.mixPlaces()
+	}
 	out := &models.NormalMixture{Shares: []float64{0.9, 0.1}, Widths: []float64{1, 3}}
-	for _, k := range highest(rng.Indices(len(r.fit.parts)), maxReferenceParts, func(k int) float64 { return r.fit.weights[k] }) {
-		mean, factor := r.linearised(r.fit.parts[k])
-		out.Weights = append(out.Weights, r.fit.weights[k])
+	for _, k := range highest(rng.Indices(len(fit.parts)), maxReferenceParts, func(k int) float64 { return fit.weights[k] }) {
+		mean, factor := r.linearised(fit.parts[k])
+		out.Weights = append(out.Weights, fit.weights[k])
 		out.Means = append(out.Means, mean)
 		out.Factors = append(out.Factors, factor)
 	}
@@ -80,6 +119,16 @@ func (p *Pilot) Mixture() *models.NormalMixture {
 		return nil
 	}
 	return out
+}
+
+// mixPlaces returns the shapes of the places, weighted by their masses.
+func (r *run) mixPlaces() *mixture {
+	var parts []*component
+	var weights []float64
+	for _, p := range r.places {
+		parts, weights = append(parts, p.shape), append(weights, max(math.Exp(p.logMass-r.places[0].logMass), noMass))
+	}
+	return newMixture(parts, weights)
 }
 
 // linearised maps a component to the coordinates of the user, by the secant over a standard deviation to each side. factor is [dim·dim], or
@@ -156,12 +205,15 @@ func (p *Pilot) Check(round *tempering.Round, x []float64) {
 	for row := range slices.Chunk(x, r.dim()) {
 		states = append(states, point{y: r.unbounded(row)})
 	}
-	own := r.rounds[len(r.rounds)-1]
 	if len(states) > 0 && round.Status() != tempering.StatusTooShort {
-		if problem := r.missed(own, states); problem != "" {
+		if problem := r.missedOf(p.estimateLogZ(states), states); problem != "" {
 			ladder.AddCheck(round, advice.Finding{Code: "missed_mode", Level: "bad", Problem: "the ladder misses a part of the distribution: " + problem, Remedies: []advice.Remedy{{Words: remedy}}})
 		}
 	}
+	if len(r.rounds) == 0 {
+		return
+	}
+	own := r.rounds[len(r.rounds)-1]
 	if problem := lacksMass(round, own); problem != "" {
 		ladder.AddCheck(round, advice.Finding{Code: "missed_mass", Level: "bad", Problem: problem, Remedies: []advice.Remedy{{Words: remedy}}})
 	}
@@ -170,6 +222,27 @@ func (p *Pilot) Check(round *tempering.Round, x []float64) {
 		a.Problem = "in a pilot run " + a.Problem
 		ladder.AddCheck(round, a)
 	}
+}
+
+// estimateLogZ returns log Z of the pilot's ladders. A mere search knows only the mass in the cores of its places, so the share of the states
+// in these says how much lies outside. If the search has ended by itself, states that avoid all cores are the ones in error.
+func (p *Pilot) estimateLogZ(states []point) float64 {
+	const minShareInCores = 0.1
+	r := p.run
+	if len(r.rounds) > 0 {
+		return r.logZOf(r.rounds[len(r.rounds)-1])
+	}
+	states, z := rng.Evenly(states, 1, maxFitted), make([]float64, r.dim())
+	share := 0.0
+	for _, s := range states {
+		if slices.ContainsFunc(r.places, func(p *place) bool { return p.inCore(s.y, z) }) {
+			share += 1 / float64(len(states))
+		}
+	}
+	if !r.cutShort && !r.tooManyModes {
+		share = max(share, minShareInCores)
+	}
+	return r.logMass() - math.Log(share)
 }
 
 // lacksMass describes how log Z of a round that seems to mix falls short of the pilot's; "" if it does not. A higher one is no fault of the
