@@ -79,7 +79,11 @@ func (b *builder) expand(x value, dims ...int) value {
 	}
 	size(dims)
 	if foldable(x) && size(dims) <= maxHost {
-		return constant(x.known.expand(dims))
+		wide := x.known.expand(dims)
+		if x.kind == float && len(wide.data) > len(x.known.data) {
+			b.repeated[wide] = x.known
+		}
+		return constant(wide)
 	}
 	n := b.on(x)
 	if n.Rank() > 0 {

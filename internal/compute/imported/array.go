@@ -137,6 +137,9 @@ func (a *array) expand(dims []int) *array {
 	if slices.Equal(a.dims, dims) {
 		return a
 	}
+	if n := size(dims); len(dims) > 0 && n > 0 && n <= maxHost && a.isRowOf(dims) {
+		return &array{a.kind, slices.Clone(dims), slices.Repeat(a.data, n/len(a.data))}
+	}
 	step := strides(a.dims)
 	lead := len(dims) - len(a.dims)
 	return a.pick(dims, 0, func(index []int) int {
@@ -148,6 +151,15 @@ func (a *array) expand(dims []int) *array {
 		}
 		return at
 	})
+}
+
+// isRowOf reports whether the array, without its first axes of size 1, has the last of dims.
+func (a *array) isRowOf(dims []int) bool {
+	own := a.dims
+	for len(own) > 0 && own[0] == 1 {
+		own = own[1:]
+	}
+	return len(own) <= len(dims) && slices.Equal(own, dims[len(dims)-len(own):])
 }
 
 func (a *array) each(k kind, f func(v float64) float64) *array {

@@ -76,6 +76,8 @@ type builder struct {
 	g     *Graph
 	dtype dtypes.DType // type of the states
 	sent  map[*array]*Node
+	// repeated has for a constant that is a broadcast the smaller one, which the device gets instead: a bias is not sent once for each row.
+	repeated map[*array]*array
 	// calls and affines say how nodes were computed, for the rules of identities.go.
 	calls   map[*Node]call
 	affines map[*Node]affine
@@ -119,7 +121,8 @@ func (b *builder) count(in, out []value) {
 }
 
 func newBuilder(x *Node) *builder {
-	return &builder{g: x.Graph(), dtype: x.DType(), sent: map[*array]*Node{}, calls: map[*Node]call{}, affines: map[*Node]affine{}, solved: newSolved(),
+	return &builder{g: x.Graph(), dtype: x.DType(), sent: map[*array]*Node{}, repeated: map[*array]*array{},
+		calls: map[*Node]call{}, affines: map[*Node]affine{}, solved: newSolved(),
 		observe: func(string, []value) {}, large: new(sync.Map), decoded: map[*float64]*largeArray{}, transposed: map[*Node]*Node{}}
 }
 
@@ -169,6 +172,8 @@ func (b *builder) on(v value) *Node {
 		n = Reshape(Const(b.g, flags), a.dims...)
 	case same && len(a.data) > 1:
 		n = BroadcastToDims(b.number(a.kind, a.data[0]), a.dims...)
+	case b.repeated[a] != nil:
+		n = BroadcastToDims(ExpandLeftToRank(b.on(constant(b.repeated[a])), len(a.dims)), a.dims...)
 	case len(a.dims) == 0:
 		n = b.number(a.kind, a.data[0])
 	case a.kind == integer:
