@@ -172,21 +172,20 @@ func (r *run) localMinima(points []point, n int) (minima []point) {
 	const testsPerStart = 4
 	all := slices.Concat(lowestPoints(points, len(points)), r.ends)
 	positions := r.standardised(all)
-	neighbours, squares := min(r.dim()+3, 12), make([]float64, len(all))
+	neighbours := min(r.dim()+3, 12)
 	for i := range points {
 		toLower := math.Inf(1)
-		for k, other := range all {
-			squares[k] = 0
-			for j, v := range positions[k] {
-				squares[k] += (v - positions[i][j]) * (v - positions[i][j])
-			}
-			if other.energy < all[i].energy {
-				toLower = min(toLower, squares[k])
+		for k := range all {
+			if all[k].energy < all[i].energy {
+				toLower = min(toLower, sumSquaresUpTo(positions[k], positions[i], toLower))
 			}
 		}
 		nearer := 0
-		for _, square := range squares {
-			if square < toLower && square > 0 {
+		for k := 0; k < len(all) && nearer < neighbours; k++ {
+			if all[k].energy < all[i].energy { // none of these is nearer
+				continue
+			}
+			if square := sumSquaresUpTo(positions[k], positions[i], toLower); square < toLower && square > 0 {
 				nearer++
 			}
 		}
@@ -198,6 +197,17 @@ func (r *run) localMinima(points []point, n int) (minima []point) {
 	}
 	minima = r.apartFromEnds(minima)
 	return minima[:min(n, len(minima))]
+}
+
+// sumSquaresUpTo returns the squared distance of two points, or any number of at least limit if it is that large.
+func sumSquaresUpTo(a, b []float64, limit float64) (sum float64) {
+	b = b[:len(a)]
+	for j, v := range a {
+		if sum += (v - b[j]) * (v - b[j]); sum >= limit {
+			break
+		}
+	}
+	return sum
 }
 
 // standardised returns positions in units in which the region of the search is about as wide along every coordinate.
