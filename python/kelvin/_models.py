@@ -203,10 +203,14 @@ def _other_library(energy: Any, inputs: tuple[np.ndarray, ...], folder: str, ref
     except ImportError:
         raise _unwritable(refused) from refused
     try:
-        jax.eval_shape(energy, *inputs)  # a call would compile every operation
         return _export_jax(_without_params(energy, len(inputs)), {}, inputs, folder)
-    except Exception as also:
-        raise _unwritable(also) from refused
+    except Exception as error:
+        why = error
+    try:
+        jax.eval_shape(energy, *inputs)  # Its error, with a batch of a fixed size, is the clearer one.
+    except Exception as error:
+        why = error
+    raise _unwritable(why) from refused
 
 
 def _without_params(energy: Any, inputs: int) -> Any:
