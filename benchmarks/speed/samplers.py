@@ -1,7 +1,8 @@
 """The samplers' rows of benchmarks.speed.ratios: chains, descents and flows, beside TorchEBM and a loop that JAX compiles.
 
 All programs make the same steps from standard normal states. The formula is Rastrigin's, the MLP has a quadratic term that gives it a
-density, and the field is an MLP of the state and the time. Python's energies are functions of JAX, which every call exports."""
+density, and the field is an MLP of the state and the time. Python's energies are functions of JAX, and in the rows `torch` a
+module of PyTorch. A first call includes tracing, export and compilation on both sides, and imports on neither."""
 import contextlib
 import dataclasses
 import functools
@@ -58,19 +59,18 @@ class Job:
 
 
 def list_rows(bench: Bench) -> Iterator[Row]:
-    """Leaves out what would repeat another row: a second command, for which nothing is kept, and large jobs from Python, which adds the same
-    time at any size. Python's chains have only the MLP, since the search for the formula's 10¹⁰ modes would take most of the benchmark's time."""
+    """Leaves out what would repeat another row, such as a second command, for which nothing is kept."""
     for size, sampler in itertools.product(SIZES, [*KINDS, *INTEGRATORS]):
         job = Job(sampler, size)
         if (sampler in INTEGRATORS) != (job.model == "field") or size.endswith("large") and sampler not in AT_LARGE_SIZES:
             continue
-        timers = {"command": time_command, "go": time_go}
-        if size.endswith("small") and not (job.model == "formula" and sampler in MARKOV_CHAINS):
-            timers["python"] = time_python
+        timers = {"command": time_command, "go": time_go, "python": time_python}
+        if job.model == "mlp" and sampler in AT_LARGE_SIZES:
+            timers["torch/python"] = time_python_module
         for (interface, timer), (i, call) in itertools.product(timers.items(), enumerate(CALLS)):
             if (interface, call) != ("command", "second"):
                 ours, torchebm, jax = (functools.partial(pick_call, t, bench, job, i) for t in (timer, time_torchebm, time_jax))
-                yield Row(f"{sampler}/{size}/{interface}/{call}", ours, {"TorchEBM": torchebm, "JAX": jax})
+                yield Row(f"{sampler}/{size}/{interface}/{call}".replace("/torch", "-torch"), ours, {"TorchEBM": torchebm, "JAX": jax})
 
 
 def pick_call(timer: Callable[[Bench, Job], list[float]], bench: Bench, job: Job, call: int) -> float:
@@ -107,13 +107,32 @@ def time_python(bench: Bench, job: Job) -> list[float]:
     if job.model == "field":
         run = kelvin.open(train_field(bench))
         return time_twice(bench, lambda: run.sample(job.chains, seed=1, sampler=job.section))
-    energy, sampler, tempering = build_jax_model(job.model), job.section, {"rungs": 1}
+    return time_energy(bench, job, build_jax_model(job.model))
+
+
+def time_python_module(bench: Bench, job: Job) -> list[float]:
+    import_torch_exporter()
+    return time_energy(bench, job, build_torch_model(job.model))
+
+
+@functools.cache
+def import_torch_exporter() -> None:
+    """PyTorch imports most of its exporter during the first export."""
+    import torch
+
+    torch.onnx.export(torch.nn.Linear(1, 1).eval(), (torch.zeros(2, 1),), dynamo=True, optimize=False, verbose=False)
+
+
+def time_energy(bench: Bench, job: Job, energy: Any) -> list[float]:
+    from kelvin import sample
+
+    sampler, tempering = job.section, {"rungs": 1}
     if job.sampler in MARKOV_CHAINS:  # Python has no option for the burn-in, so the steps are divided among its scans.
         burn_scans, gap = 500, 10
         sampler["steps"] = 1
         tempering["chains"] = math.ceil(job.chains * job.steps / (burn_scans + gap))
     n = tempering.get("chains", job.chains)
-    return time_twice(bench, lambda: kelvin.sample(energy, DIM, n, scale=1, sampler=sampler, tempering=tempering, progress=False))
+    return time_twice(bench, lambda: sample(energy, DIM, n, scale=1, sampler=sampler, tempering=tempering, progress=False))
 
 
 def time_go(bench: Bench, job: Job) -> list[float]:
