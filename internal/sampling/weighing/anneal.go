@@ -71,6 +71,7 @@ func (w *weigher) measureAnnealed(ctx context.Context, n int) (*pool, error) {
 			hasHeavyTail, err = w.measureStage(ctx, p, 2*p.draws)
 		}
 		if err != nil || effort.Trusts(p.sample.ESS(), hasHeavyTail) {
+			p.LogZError = math.Hypot(p.LogZError, hiddenDrift) // Moves that mix slowly leave rare weights that so few draws do not show.
 			return p, err
 		}
 	}

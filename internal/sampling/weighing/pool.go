@@ -54,6 +54,14 @@ func (p *pool) add(some *weighted, stream *rng.Stream) {
 // logMean returns the logarithm of the mean weight, which estimates log Z.
 func (p *pool) logMean() float64 { return p.sample.LogSum() - math.Log(float64(p.weights)) }
 
+// reviseLogZ takes log Z from all draws if their standard error is larger than that of the draws that have measured it. The later ones
+// have then hit mass that those lack. Otherwise the measurement stays, since its number of draws did not depend on their weights.
+func (p *pool) reviseLogZ() {
+	if variance := 1/p.sample.ESS() - 1/float64(p.weights); variance > p.LogZError*p.LogZError {
+		p.LogZ, p.LogZError = p.logMean(), math.Sqrt(variance)
+	}
+}
+
 // isFull reports whether further draws are not worth their time.
 func (p *pool) isFull() bool {
 	allowed := maxInflation

@@ -63,7 +63,7 @@ type Method struct {
 // Findings are what importance sampling has chosen and measured besides its samples. Evaluations store them.
 type Findings struct {
 	Method
-	LogZ      float64 `json:"log_z"` // in nats, from draws whose number was fixed beforehand
+	LogZ      float64 `json:"log_z"` // in nats
 	LogZError float64 `json:"log_z_std_err"`
 	// Chains is the number of those of the bridge, and ChainStep their typical step; 0 unless heavy weights have needed one.
 	Chains    int     `json:"bridge_chains,omitempty"`
@@ -110,6 +110,9 @@ func Sample(ctx context.Context, b *backend.Backend, blend Blend, n int, stream 
 	}
 	if err := w.fill(ctx, p, nil); err != nil {
 		return nil, nil, err
+	}
+	if known == nil && p.Chains == 0 {
+		p.reviseLogZ()
 	}
 	return w.takeSamples(ctx, p, n)
 }

@@ -248,3 +248,18 @@ func TestDrawsReplaceALadderOnlyIfTheyAreQuickAndFindItsMass(t *testing.T) {
 		t.Errorf("%v, want the ladder for 450 draws for each effective one", err)
 	}
 }
+
+func TestALaterHeavyDrawRevisesLogZ(t *testing.T) {
+	p := newPool(Findings{LogZError: 0.03}, 1, 1)
+	add := func(logWeights ...float64) {
+		p.add(&weighted{draws: len(logWeights), items: make([][]float32, len(logWeights)), logWeights: logWeights}, newStream(0))
+		p.reviseLogZ()
+	}
+	if add(slices.Repeat([]float64{0}, 999)...); p.LogZ != 0 || p.LogZError != 0.03 {
+		t.Errorf("equal weights give %s", p.Verdict())
+	}
+	// Half of the mass is then in one draw, so the ESS is about 4.
+	if add(math.Log(1001)); math.Abs(p.LogZ-math.Log(2)) > 1e-9 || math.Abs(p.LogZError-0.5) > 0.01 {
+		t.Errorf("%s, want log 2 ± 0.5", p.Verdict())
+	}
+}
