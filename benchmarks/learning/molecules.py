@@ -1,7 +1,8 @@
-"""The tasks of the benchmark of learning with frames of alanine dipeptide at 300 K. Their files are in the folder $KELVIN_DATA.
+"""The tasks of the benchmark of learning with frames of dipeptides at 300 K. Their files are in the folder $KELVIN_DATA.
 
 ala2_coordinates.npy  Five backbone atoms in Å, from examples/data of github.com/coarse-graining/cgnet (Wang et al. 2019, BSD 3-Clause).
 heavy.npy             All ten heavy atoms in Å, by `python3 -m benchmarks.learning.simulate_alanine`.
+proline.npy           The twelve heavy atoms of proline dipeptide in Å, five of which are a ring, by the same script with --proline.
 
 The KL divergence of these tasks is that of the Ramachandran plot, and rare_error is that of the free energy of the state φ > 0, in kT.
 """
@@ -25,6 +26,8 @@ from benchmarks.learning.tasks import Energy, Error, mlp
 BACKBONE: Tree = [(0,), (1, 0), (2, 1, 0), (3, 2, 1)]
 # After the backbone come the β carbon, the two methyl carbons and the two oxygens.
 HEAVY_ATOMS: Tree = [*BACKBONE, (2, 1, 3), (0, 1, 2), (4, 3, 2), (0, 1, 6), (3, 2, 4)]
+# The ring of proline goes on from the β carbon, and ends at the nitrogen.
+PROLINE: Tree = [*HEAVY_ATOMS, (5, 2, 1), (10, 5, 2)]
 BINS, DRAWS, RARE_PHI = 24, 100_000, (0, 2.2)
 
 
@@ -55,17 +58,17 @@ class Beads(nn.Module):
 
 
 class Molecule(System):
-    """Frames [n, beads, 3] of a file, in the form that a function gives them. Every fifth frame is a test frame."""
+    """Frames [n, beads, 3] of a file, in the form that a function gives them. Every fifth frame is a test frame, or the last fifth."""
 
     networks = ("formula",)
 
-    def __init__(self, file: str, tree: Tree, form: Callable[[np.ndarray], np.ndarray] = lambda x: x):
-        self.file, self.tree, self.form, self.dim = file, tree, form, 3 * len(tree) + 3
+    def __init__(self, file: str, tree: Tree, form: Callable[[np.ndarray], np.ndarray] = lambda x: x, tests_last: bool = False):
+        self.file, self.tree, self.form, self.dim, self.tests_last = file, tree, form, 3 * len(tree) + 3, tests_last
 
     @functools.cached_property
     def parts(self) -> list[np.ndarray]:
         frames = self.form(np.load(find_file(self.file)))
-        is_test = np.arange(len(frames)) % 5 == 4
+        is_test = np.arange(len(frames)) >= 0.8 * len(frames) if self.tests_last else np.arange(len(frames)) % 5 == 4
         return [frames[~is_test], frames[is_test]]
 
     @functools.cached_property
@@ -140,6 +143,10 @@ TASKS = {
     "beads5_centred": Molecule("ala2_coordinates.npy", BACKBONE, centre),
     "beads5_xtc": Molecule("ala2_coordinates.npy", BACKBONE, lambda x: centre(x).round(2)),  # An XTC file keeps a thousandth of a nanometre.
     "atoms10": Molecule("heavy.npy", HEAVY_ATOMS),
-    # No default may be chosen on this one: the backbone and the two oxygens, in nanometres.
+    "beads5_block": Molecule("ala2_coordinates.npy", BACKBONE, tests_last=True),
+    "atoms10_block": Molecule("heavy.npy", HEAVY_ATOMS, tests_last=True),
+    # No default may be chosen on the following ones.
+    "proline": Molecule("proline.npy", PROLINE, tests_last=True),
+    # The backbone and the two oxygens, in nanometres.
     "beads7": Molecule("heavy.npy", [*BACKBONE, (0, 1, 2), (3, 2, 4)], lambda x: x[:, [0, 1, 2, 3, 4, 8, 9]] / 10),
 }

@@ -3,6 +3,7 @@
     python3 -m benchmarks.learning.simulate_alanine FOLDER
 
 A bias on φ lets the molecule cross its barrier, and rejection then leaves unbiased frames. It needs OpenMM, and takes about two minutes.
+With --proline it writes proline.npy, the twelve heavy atoms of proline dipeptide, in half a minute and without a bias.
 """
 import argparse
 import pathlib
@@ -11,27 +12,31 @@ from typing import Any
 import numpy as np
 import torch
 
-from benchmarks.learning.internal_coordinates import to_cartesian, to_internal
-from benchmarks.learning.molecules import HEAVY_ATOMS
+from benchmarks.learning.internal_coordinates import Tree, to_cartesian, to_internal
+from benchmarks.learning.molecules import HEAVY_ATOMS, PROLINE
 
 ATOMS = [("ACE", "C"), ("ALA", "N"), ("ALA", "CA"), ("ALA", "C"), ("NME", "N"), ("ALA", "CB"), ("ACE", "CH3"), ("NME", "C"), ("ACE", "O"), ("ALA", "O")]
 BONDS = [1.33, 1.46, 1.53, 1.33, 1.53, 1.52, 1.45, 1.23, 1.23]
 DEGREES = [122, 110, 116, 110, 116, 122, 123, 121, -80, 70, -122, 180, 180, 180, 180]  # the angles and torsions of L-alanine
+PROLINE_ATOMS = [(residue.replace("ALA", "PRO"), atom) for residue, atom in ATOMS] + [("PRO", "CG"), ("PRO", "CD")]
+PROLINE_BONDS = [*BONDS, 1.53, 1.53]
+PROLINE_DEGREES = [122, 110, 116, 103, 116, 122, 123, 121, 104, 103, -70, 70, -118, 180, 180, 180, 180, 25, -35]
+PROLINE_FRAMES, PROLINE_STEPS = 8000, 100  # between two frames
 KT, ORDERS = 2.494, np.arange(1, 7)  # in kJ/mol; and the waves of the bias
 WAVES = [f"{function}({order}*theta)" for function in ("cos", "sin") for order in ORDERS]
 
 
-def start_simulation() -> tuple[Any, list[int]]:
-    """Returns a context of OpenMM whose parameter c0, c1, … weigh the WAVES, and the indices of the ATOMS."""
+def start_simulation(atoms: list[tuple[str, str]], tree: Tree, bonds: list[float], degrees: list[int]) -> tuple[Any, list[int]]:
+    """Returns a context of OpenMM whose parameter c0, c1, … weigh the WAVES, and the indices of the heavy atoms."""
     import openmm
     from openmm import app, unit
 
-    start = to_cartesian(torch.tensor([[*BONDS, *np.radians(DEGREES)]]), HEAVY_ATOMS)[0].numpy() / 10
+    start = to_cartesian(torch.tensor([[*bonds, *np.radians(degrees)]]), tree)[0].numpy() / 10
     topology, positions = app.Topology(), []
     chain = topology.addChain()
-    for name in ("ACE", "ALA", "NME"):
+    for name in ("ACE", atoms[1][0], "NME"):
         residue = topology.addResidue(name, chain)
-        for (of, atom), position in zip(ATOMS, start):
+        for (of, atom), position in zip(atoms, start):
             if of == name:
                 topology.addAtom(atom, app.Element.getBySymbol(atom[0]), residue)
                 positions.append(openmm.Vec3(*position))
@@ -40,7 +45,7 @@ def start_simulation() -> tuple[Any, list[int]]:
     platform = openmm.Platform.getPlatformByName("Reference")
     model.addHydrogens(field, platform=platform)
     by_name = {(atom.residue.name, atom.name): atom.index for atom in model.topology.atoms()}
-    indices = [by_name[atom] for atom in ATOMS]
+    indices = [by_name[atom] for atom in atoms]
     bias = openmm.CustomTorsionForce("+".join(f"c{k}*{wave}" for k, wave in enumerate(WAVES)))
     for k in range(len(WAVES)):
         bias.addGlobalParameter(f"c{k}", 0)
@@ -65,13 +70,21 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("folder", type=pathlib.Path)
     parser.add_argument("--frames", type=int, default=67_000, help="under the bias, of which about a sixth are kept")
+    parser.add_argument("--proline", action="store_true")
     args = parser.parse_args()
-    context, indices = start_simulation()
+    if args.proline:
+        context, indices = start_simulation(PROLINE_ATOMS, PROLINE, PROLINE_BONDS, PROLINE_DEGREES)
+    else:
+        context, indices = start_simulation(ATOMS, HEAVY_ATOMS, BONDS, DEGREES)
 
     def advance(steps: int) -> np.ndarray:
         context.getIntegrator().step(steps)
         return 10 * np.array(context.getState(getPositions=True).getPositions(asNumpy=True)._value)[indices]
 
+    if args.proline:
+        advance(100 * PROLINE_STEPS)  # to warm up
+        np.save(args.folder / "proline.npy", np.array([advance(PROLINE_STEPS) for _ in range(PROLINE_FRAMES)], "float32"))
+        return
     bias = np.zeros(len(WAVES))
     for _ in range(4000):  # well-tempered metadynamics
         here = measure_waves(advance(100)[None])[0]
