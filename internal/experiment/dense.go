@@ -75,7 +75,7 @@ func (c *Config) describeLostRecipe() string {
 	// The network is judged under the usual settings.
 	usual := *c
 	usual.Loss.Kind, usual.Tempering = temperedCD, tempering.Config{}
-	if usual.classifyNetwork() != denseNetwork || usual.sizeOf(c.Data).isOfPotential() {
+	if usual.classifyNetwork() != denseNetwork || usual.isOtherPotential() {
 		return ""
 	}
 	lost := status.Level.describeLoss()
@@ -119,6 +119,9 @@ func (c *Config) countWeightsPerRow() float64 {
 
 // chooseBudget returns the steps of a small training on real numbers.
 func (c *Config) chooseBudget() int {
+	if c.hasLargerSteps() && c.isMolecule() {
+		return moleculeSteps
+	}
 	if c.followsFieldRecipe() && c.hasLargerSteps() {
 		return budgetOfFields
 	}

@@ -62,6 +62,7 @@ type dataSize struct {
 
 	subspace         *domain.Domain // of the rows; nil if they have full rank
 	hasExactSubspace bool           // the rows leave it only by their rounding
+	hasSteadyBonds   bool           // they are the frames of a molecule, whose rotations the network ignores
 	probedRows       []float64      // a few rows [n·dim]
 	spread           *flat.Spread   // of the rows; nil without probedRows
 	offset           whiten.Offset  // of these too
@@ -139,6 +140,7 @@ func (c *Config) readSize(data datasets.Config, needsRange, probesImages bool, o
 	}
 	size.subspace = ofPotential.AddConstraints(size.subspace)
 	size.hasExactSubspace = size.hasExactSubspace || ofPotential != nil
+	size.hasSteadyBonds = hasSteadyBonds(d, ofPotential)
 	if !d.Space.Discrete() {
 		size.effectiveRows = int(math.Round(rowset.ESS(d.Weights)))
 		if d.Blocks.HasCopies() {

@@ -20,11 +20,6 @@ const (
 	// The positions of equal particles mix long after their energy, so the evaluation needs more scans than the training.
 	systemSamples, systemBudget = 1000, 4
 
-	// The stiff bonds of a molecule need long trajectories. The more rungs its barrier takes, the fewer ladders it gets.
-	moleculeLeapfrogSteps, moleculeWalkers = 20, 192
-	// The shares of its states swing with those of so few ladders, so its weights are averaged over several round trips.
-	moleculeEMA = 0.998
-
 	// Smaller ones are cheap, and get a longer ladder and a longer measurement than other networks.
 	formulaRungs, formulaChains, formulaMeasure = 10, 128, 2500
 	// Their coefficients swing with the shares of the chains in separate states, so they are averaged over many round trips.
@@ -40,10 +35,10 @@ func (c *Config) classifyPhysical() physicalKind {
 		return notPhysical
 	}
 	s := c.sizeOf(c.Data)
-	if s.dim > 0 && c.networkIsStructured(s) {
+	if s.dim > 0 && c.networkIsStructured(s) || c.isOtherPotential() {
 		return pick(s.dim >= minSystemDim, manyBodies, smallSystem)
 	}
-	return pick(s.isOfPotential(), molecule, notPhysical)
+	return notPhysical
 }
 
 // physicalKind selects the chains of a physical energy.
@@ -53,7 +48,6 @@ const (
 	notPhysical physicalKind = iota // or one whose kernel is given
 	smallSystem
 	manyBodies // particles or angles
-	molecule   // a dense network of distances and angles
 )
 
 // fillPhysical sets the chains of a physical energy.
@@ -64,9 +58,6 @@ func (c *Config) fillPhysical() {
 		return
 	case smallSystem:
 		rungs, chains = formulaRungs, formulaChains
-	case molecule:
-		chains = max(chains, moleculeWalkers/max(rungs, c.Tempering.Rungs))
-		fill(c, "sampler.leapfrog_steps", &c.Sampler.LeapfrogSteps, moleculeLeapfrogSteps)
 	}
 	if len(c.Tempering.Betas) == 0 {
 		fill(c, "tempering.rungs", &c.Tempering.Rungs, rungs)
@@ -80,7 +71,7 @@ func (c *Config) fillPhysical() {
 	fill(c, "sampler.kind", &c.Sampler.Kind, "hmc")
 	fill(c, "sampler.steps", &c.Sampler.Steps, 1)
 	c.fillSteps(systemSteps)
-	fill(c, "optimizer.ema", &c.Optimizer.EMA, pick(kind == molecule, moleculeEMA, systemEMA))
+	fill(c, "optimizer.ema", &c.Optimizer.EMA, systemEMA)
 	fill(c, "evaluate.samples", &c.Evaluate.Samples, systemSamples)
 	c.fillBudget(systemBudget)
 }

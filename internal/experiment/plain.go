@@ -113,6 +113,7 @@ func (c *Config) fillPlainModel() {
 	c.fillImageNetwork()
 	switch {
 	case c.CheckRecipe().Level == WholeRecipe && !c.facts.ownLoop:
+		c.fillMolecule()
 		c.fillDense()
 	case value(c.Train.Whiten):
 		c.fillWeightDecay()
@@ -137,7 +138,7 @@ func (c *Config) fillOneRung() {
 		longer.Tempering.Rungs = rungsFromMixture
 	}
 	isTable := isTempered && c.Data.IsTable() && !c.hasOwnNetwork()
-	if isTable || c.CheckRecipe().Level == NoRecipe || longer.classifyNetwork() != denseNetwork || c.sizeOf(c.Data).isOfPotential() {
+	if isTable || c.CheckRecipe().Level == NoRecipe || longer.classifyNetwork() != denseNetwork || longer.isOtherPotential() {
 		return
 	}
 	fill(c, "tempering.rungs", &c.Tempering.Rungs, max(1, len(c.Tempering.Betas)))
@@ -214,7 +215,7 @@ func (c *Config) fillSubspace() {
 // chooseBase returns the default of model.base; "" leaves the choice to [Config.usualBase].
 func (c *Config) chooseBase(kind networkKind) string {
 	switch start := c.facts.startBase; {
-	case c.hasOnlyClosedBounds(): // Nothing is left to confine.
+	case c.hasOnlyClosedBounds() || c.isMolecule(): // Nothing is left to confine, or the wall of the molecule does it.
 		return flatBase
 	case start == mixtureBase && kind != unknownNetwork && !c.hasDomain():
 		return start
@@ -250,7 +251,7 @@ func (c *Config) fillReference() {
 	if c.sizeOf(c.Data).dim == 0 || c.readsImages() && !c.followsPlainRecipe() {
 		return
 	}
-	if isConfined := c.hasDomain() || len(c.Sampler.Box) > 0; isConfined && (c.classifyNetwork() != denseNetwork || c.sizeOf(c.Data).isOfPotential()) {
+	if isConfined := c.hasDomain() || len(c.Sampler.Box) > 0; isConfined && (c.classifyNetwork() != denseNetwork || c.isOtherPotential()) {
 		return
 	}
 	fill(c, "tempering.reference", &t.Reference, mixtureReference)

@@ -37,7 +37,7 @@ func (mf moleculeFitter) findTree(ofPotential *domain.Domain) error {
 		return nil
 	}
 	frames := subset.Representative(m.Data, molecule.UsualFrames, cfg.Seed)
-	found, err := molecule.Find(mf.addMirrorImages(frames), m.Data.Dim, ofPotential)
+	found, err := molecule.Find(frames, m.Data.Dim, ofPotential)
 	if errors.As(err, new(molecule.FixedDistanceError)) && cfg.Loss.Chains() {
 		return advice.Keyf("data", "%s: %w: leave out one atom of each such pair, such as the hydrogens, or simulate without constraints", m.Data.Name, err)
 	}
@@ -45,7 +45,7 @@ func (mf moleculeFitter) findTree(ofPotential *domain.Domain) error {
 	if found == nil || !status.IsPlain || status.Level < experiment.RecipeWall || cfg.Model.Base != flatBase {
 		return nil
 	}
-	if m.molecule, err = found.Enclose(newPlainRecipe(m).readEnclosedRows()); err != nil {
+	if m.molecule, err = found.CutTorsions(mf.addMirrorImages(frames)).Enclose(newPlainRecipe(m).readEnclosedRows()); err != nil {
 		return advice.Keyf("data", "%w", err)
 	}
 	m.domain = ofPotential

@@ -36,7 +36,7 @@ func (e FixedDistanceError) Error() string {
 	return fmt.Sprintf("atoms %d and %d have the same distance in all frames, as under a constraint, so the frames have no density", e.First, e.Second)
 }
 
-// Find returns the molecule of centred frames [n·dim], without a wall. ofPotential is the subspace across the translations that their energy
+// Find returns the molecule of centred frames [n·dim], without cuts and a wall. ofPotential is the subspace across the translations that their energy
 // ignores, or nil. The result is nil unless that energy also ignores the rotations of three or more atoms in space, and if an angle or a
 // torsion never changes, as in a plane. The only error is a [FixedDistanceError].
 func Find(frames []float64, dim int, ofPotential *domain.Domain) (*Molecule, error) {
@@ -53,9 +53,8 @@ func Find(frames []float64, dim int, ofPotential *domain.Domain) (*Molecule, err
 		coordinates = append(coordinates, m.measureDihedrals(frame)...)
 	}
 	rank := m.CountCoordinates()
-	for j := range rank {
-		column := rng.Column(coordinates, rank, j)
-		if place := j + firstBond; place < len(m.atoms) && !(measureSpread(column) > minSpread) {
+	for place := firstBond; place < len(m.atoms); place++ {
+		if !(measureSpread(rng.Column(coordinates, rank, place-firstBond)) > minSpread) {
 			return nil, FixedDistanceError{m.atoms[m.parents[place]], m.atoms[place]}
 		}
 	}
@@ -66,11 +65,18 @@ func Find(frames []float64, dim int, ofPotential *domain.Domain) (*Molecule, err
 		if !(measureCircularVariance(floats.ScaleTo(make([]float64, len(column)), 2, column)) > 2*minSpread*minSpread) { // In a plane, a torsion is 0 or π.
 			return nil, nil
 		}
-		if k := j - m.FirstTorsion(); k >= 0 {
-			m.cuts[k] = chooseCut(column)
-		}
 	}
 	return m, nil
+}
+
+// CutTorsions returns the molecule whose torsions have their periods begin where those of frames [n·dim] are rarest.
+func (m *Molecule) CutTorsions(frames []float64) *Molecule {
+	coordinates, out := m.Measure(frames), *m
+	out.cuts = make([]float64, len(m.cuts))
+	for k := range out.cuts {
+		out.cuts[k] = chooseCut(rng.Column(coordinates, m.CountCoordinates(), m.FirstTorsion()+k))
+	}
+	return &out
 }
 
 // HasSteadyBonds reports whether no bond varies much in frames [n·dim]. One between two molecules does. It is false for nil.

@@ -3,6 +3,7 @@
 // reference, the chain steps, the prior and the search of a dense network in them.
 //
 //	m, err := molecule.Find(frames, dim, ofPotential)
+//	m = m.CutTorsions(frames)
 //	coordinates := m.Measure(frames)
 //	reference := m.NewReference(mixture) // of the coordinates; its draws and its density are those of frames
 //

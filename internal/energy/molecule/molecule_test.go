@@ -152,6 +152,7 @@ func TestTheTreeFollowsFromTheFramesInAnyUnit(t *testing.T) {
 		if m == nil || !slices.Equal(m.atoms, want.atoms) || !slices.Equal(m.parents, want.parents) || !slices.Equal(m.partners, want.partners) || !m.HasSteadyBonds(frames) {
 			t.Fatalf("unit %g: %+v, %v", unit, m, err)
 		}
+		m = m.CutTorsions(frames)
 		if away := math.Abs(math.Remainder(m.cuts[0]-2, 2*math.Pi)); away < 3 {
 			t.Errorf("unit %g: a torsion near 2 is cut at %g", unit, m.cuts[0])
 		}
