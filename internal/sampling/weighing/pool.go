@@ -64,6 +64,10 @@ func (p *pool) reviseLogZ() {
 
 // isFull reports whether further draws are not worth their time.
 func (p *pool) isFull() bool {
+	const patience = 8 // with annealed draws whose ESS a heavy one has spoilt
+	if p.StepSizes != nil && p.sample.ESS() < float64(min(p.size/4, MinESS)) {
+		return p.draws >= patience*p.maxDraws
+	}
 	allowed := maxInflation
 	if p.StepSizes == nil && p.draws < cheapDraws*p.size {
 		allowed = idealInflation

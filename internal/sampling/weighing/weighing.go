@@ -188,7 +188,7 @@ func (w *weigher) measureStage(ctx context.Context, p *pool, draws int) (hasHeav
 // fill draws until a pool has enough for its samples. If givesUp is not nil and reports true on the way, the error is [ErrNeedsLadder].
 func (w *weigher) fill(ctx context.Context, p *pool, givesUp func() bool) error {
 	for !p.isFull() {
-		for goal := min(p.draws+max(1, p.draws/8), p.maxDraws); p.draws < goal; { // To judge the pool takes a sort.
+		for goal := max(p.draws+1, min(p.draws+p.draws/8, p.maxDraws)); p.draws < goal; { // To judge the pool takes a sort.
 			some, err := w.draw(ctx, p.Method)
 			if err != nil {
 				return err

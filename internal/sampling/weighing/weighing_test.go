@@ -263,3 +263,19 @@ func TestALaterHeavyDrawRevisesLogZ(t *testing.T) {
 		t.Errorf("%s, want log 2 ± 0.5", p.Verdict())
 	}
 }
+
+func TestAnnealingGoesOnAfterAHeavyDraw(t *testing.T) {
+	p := newPool(Findings{Method: Method{StepSizes: make([]float32, 128)}}, 1, 128)
+	add := func(logWeights ...float64) {
+		p.add(&weighted{draws: len(logWeights), items: make([][]float32, len(logWeights)), logWeights: logWeights}, newStream(0))
+	}
+	if add(make([]float64, p.maxDraws)...); !p.isFull() {
+		t.Errorf("%d equal weights are not enough", p.draws)
+	}
+	if add(math.Log(50)); p.isFull() {
+		t.Errorf("an ESS of %.0f is enough", p.sample.ESS())
+	}
+	if add(make([]float64, 3*p.maxDraws)...); !p.isFull() {
+		t.Errorf("an ESS of %.0f is not enough", p.sample.ESS())
+	}
+}
