@@ -116,7 +116,7 @@ def flow(train: Rows, test: Rows, steps: int = 4000) -> float:
 
 def log_z(kelvin: Kelvin, run: pathlib.Path, n: int = 100_000) -> tuple[float, float]:
     """log of the integral of exp(-E) over the units of the data, with its standard error. The proposal is computed here, from the run's
-    mixture with components a tenth wider; the program only gives energies. It follows docs/howto/data.md, for columns of numbers."""
+    mixture with components a tenth wider; the program only gives energies. It follows docs/data-formats.md, for columns of numbers."""
     saved, rng = load_file(run / "model.safetensors"), numpy.random.default_rng(1)
     weights, means, factors, shares, widths = (saved[f"kelvin.base.{key}"] for key in ("weights", "means", "factors", "shares", "widths"))
     widths, dim, of = 1.1 * widths, means.shape[1], rng.choice(len(weights), n, p=weights)

@@ -27,8 +27,17 @@
 // or a task cancels a running task.
 //
 // After each step the command surface returns the progress as JSON, and the coordinator takes a checkpoint if that says "unsaved". The
-// replicas of the shards in "released" leave without a new generation. docs/data-formats.md has the format of the checkpoint. It contains
-// times, so equal samples do not give equal digests.
+// replicas of the shards in "released" leave without a new generation.
+//
+// # Checkpoints
+//
+// The files evaluation.checkpoint and samples.npz.checkpoint are zip archives with a member for each ladder, or each set of samples in parts,
+// in the order in which the command reaches them. A member's comment is the number of its scans. A ladder's state has its shards, its adapted
+// rungs, and only the digest of the model's parameters. That of a posterior is a line with its version and a stream of encoding/gob.
+//
+// On a cluster, a job's checkpoint has sampling.safetensors with two tensors of bytes: state, such an archive, and result, in CBOR, which is
+// empty until the end. For a trained model the result has the files that export writes. The manifest and the digest of a training's last
+// checkpoint do not include its part "job". A checkpoint contains times, so equal samples do not give equal digests.
 //
 // # Tasks
 //

@@ -25,6 +25,10 @@
 // tempering with a variational reference", NeurIPS 2022). The legs exchange no states: an arrival starts a descent, and a new
 // mode starts phase 3 again.
 //
+// The probes find modes whose basin fills 0.02 % of the prior or the bounds. Above 128 dimensions only coordinates with two bounds are
+// scanned. A mean-field variational fit finds the bulk of a centred hierarchy, given gradients and more than five dimensions, and Laplace
+// approximations cover the necks of up to three funnels. Black boxes, and one mode in at most five dimensions, need no trajectories.
+//
 // The phases advance in steps (driver.go), between which the state can be saved (checkpoint.go). A kernel of the user's choice runs elsewhere,
 // and gets its reference and its checks from a [Pilot].
 package posterior
