@@ -15,7 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
-// On GPUs the gradients and parameters of a process stay on its cards (decision 045). The gradients are added in the tree of
+// On GPUs the gradients and parameters of a process stay on its cards (internal/engine/DESIGN.md). The gradients are added in the tree of
 // [collective.Source.Adds], by copies between the cards, and the lead's parameters go back the same way. Only what crosses to another process
 // passes the host: the sum of each subtree that a process has whole, and one copy of the parameters. The bits are those of the host's sum.
 

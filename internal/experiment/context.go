@@ -8,7 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// This file has the defaults and rules of conditional models; docs/decisions/044-conditional-energies.md has the reasons.
+// This file has the defaults and rules of conditional models; internal/model/DESIGN.md has the reasons.
 
 const (
 	// usualLadders is the default number of rows that keep a ladder.

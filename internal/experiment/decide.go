@@ -9,7 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// This file decides the defaults of an experiment; docs/decisions/047-defaults.md has the reasons.
+// This file decides the defaults of an experiment; internal/experiment/DESIGN.md has the reasons.
 
 // facts is all that the defaults may follow beside the user's keys.
 type facts struct {

@@ -10,7 +10,7 @@ import (
 )
 
 // This file has what the recipe of plain energies adds for a dense network, at any width and on any domain without periods.
-// docs/decisions/051-plain-recipe.md has the reasons, and benchmarks/learning measures the numbers.
+// internal/energy/DESIGN.md has the reasons, and benchmarks/learning measures the numbers.
 
 const (
 	// Under the score prior, a step has rowsPerChain rows for each chain, and fewer steps take as long.

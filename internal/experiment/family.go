@@ -9,7 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
-// Defaults of a Potts model of aligned sequences; docs/decisions/043-potts-models.md has the reasons.
+// Defaults of a Potts model of aligned sequences; internal/experiment/DESIGN.md has the reasons.
 const (
 	familySteps     = 800
 	familyChains    = 512

@@ -10,7 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// This file has the defaults and the rules of tempering.path: noise. docs/decisions/038-noise-levels.md gives the reasons for the numbers.
+// This file has the defaults and the rules of tempering.path: noise. internal/experiment/DESIGN.md gives the reasons for the numbers.
 
 const denoisingCD = "denoising_cd"
 

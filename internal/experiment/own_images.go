@@ -6,7 +6,7 @@ import (
 )
 
 // This file has the defaults for a user's energy of x alone on noise levels, see [models.Fit.AroundGaussian].
-// docs/decisions/058-an-energy-of-x-alone.md gives the reasons for the numbers.
+// internal/experiment/DESIGN.md gives the reasons for the numbers.
 
 // hasEnergyOfStates reports whether the user's network is an energy of x alone.
 func (c *Config) hasEnergyOfStates() bool {

@@ -12,7 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
-// This file has the defaults of the path noise with tempering.covariance. docs/decisions/057-covariance-of-photographs.md gives the reasons for the numbers.
+// This file has the defaults of the path noise with tempering.covariance. internal/experiment/DESIGN.md gives the reasons for the numbers.
 
 const (
 	// plainGround is the share of equal pixels from which images are objects on a plain ground, whose pixels are better axes than their covariance has.

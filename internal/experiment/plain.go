@@ -14,7 +14,7 @@ import (
 
 // This file is the recipe of a plain energy. It is the same for all losses of losses.go, for networks of PyTorch, JAX and Go, and for the
 // built-in networks and registered kinds. dense.go adds what dense networks get, and physical.go the chains of other energies on a domain.
-// docs/decisions/051-plain-recipe.md has the reasons, and benchmarks/learning measures the numbers.
+// internal/energy/DESIGN.md has the reasons, and benchmarks/learning measures the numbers.
 
 const (
 	flatBase     = "flat"
@@ -242,7 +242,7 @@ func (c *Config) chooseBase(kind networkKind) string {
 func (s dataSize) hasFewRows() bool { return s.countEffectiveRows() <= max(fewRows, rowsPerDim*s.dim) }
 
 // fillReference makes the mixture the reference of an energy that learns the rows of its data section, or of a user's network. Large images keep their
-// Gaussian, and so do hard cores, in which the draws of any mixture lie, and formulas and potentials on a domain. docs/decisions/050-mixture-reference.md has the reasons.
+// Gaussian, and so do hard cores, in which the draws of any mixture lie, and formulas and potentials on a domain. internal/model/DESIGN.md has the reasons.
 func (c *Config) fillReference() {
 	t := &c.Tempering
 	if c.CheckRecipe().Level == NoRecipe || c.hasDefault("tempering.betas") || c.facts.keepsGaussian || !c.hasOwnNetwork() && !c.followsRows() {

@@ -11,7 +11,7 @@ import (
 )
 
 // This file has the defaults and the rules of model.kind: experts, which corrects a scale mixture of small images with noise.
-// docs/decisions/059-scale-mixture.md gives the reasons.
+// internal/fit/DESIGN.md gives the reasons.
 
 const (
 	expertsKind = "experts"

@@ -68,7 +68,7 @@ func (c *Config) correctsMixture() bool {
 	return later.Model.Kind == "mlp" && !c.CheckRecipe().IsPlain && later.mixtureFault() == "" && (c.Model.Base == "mixture" || c.Model.Base == "" && later.table())
 }
 
-// fillCorrection sets the defaults of an MLP that corrects a mixture; docs/decisions/039-tables.md has the reasons. What is left to learn is
+// fillCorrection sets the defaults of an MLP that corrects a mixture; internal/fit/DESIGN.md has the reasons. What is left to learn is
 // small, so that overfitting and the noise of the gradient limit the gain, not the mixing of the chains.
 func (c *Config) fillCorrection() {
 	m, t := &c.Model, &c.Tempering

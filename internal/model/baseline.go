@@ -21,7 +21,7 @@ import (
 )
 
 // This file has the two Student mixtures of a plain energy. The large one is its baseline and a part of its blend. The other has one
-// component, whose energy is added to the network under model.base: student. docs/decisions/056-blend.md has the reasons.
+// component, whose energy is added to the network under model.base: student. internal/model/DESIGN.md has the reasons.
 
 const (
 	flatBase    = "flat"

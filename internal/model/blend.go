@@ -18,7 +18,7 @@ import (
 )
 
 // This file has model.blend. A model with that key is the network alone while it is trained, and becomes the blend once [WithBeta] has given
-// it the β of its weights. Package evaluate chooses β, and docs/decisions/056-blend.md has the reasons.
+// it the β of its weights. Package evaluate chooses β, and internal/model/DESIGN.md has the reasons.
 
 // BlendKey is the key of an experiment that makes the blend its model.
 const BlendKey = "model.blend"

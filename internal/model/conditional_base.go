@@ -17,7 +17,7 @@ import (
 )
 
 // This file chooses the base of a conditional model (model.base: auto) by trials with the default MLP. They run on the backend in Go, so that
-// every machine and every replica makes the same choice; docs/decisions/044-conditional-energies.md has the measurements.
+// every machine and every replica makes the same choice; internal/model/DESIGN.md has the reasons.
 
 const (
 	maxTrialSteps = 1500

@@ -14,7 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
-// This file takes the units of the rows out of the losses that compare gradients; docs/decisions/051-plain-recipe.md has the reasons.
+// This file takes the units of the rows out of the losses that compare gradients; internal/energy/DESIGN.md has the reasons.
 
 // noiseOfModes limits the default σ of denoising, in widths of the modes, so that it does not blur narrow ones.
 const noiseOfModes = 0.2

@@ -12,7 +12,7 @@ import (
 )
 
 // This file measures the barrier of a ladder from a Gaussian, by the first steps of the training. They are made before the run begins, since
-// its shards and its checkpoints depend on the rungs. docs/decisions/049-domains.md has the reasons.
+// its shards and its checkpoints depend on the rungs. internal/model/DESIGN.md has the reasons.
 
 const (
 	// The pilot run has one of stepsPerPilotStep steps of the training, and at most maxPilotSteps. In fewer than minPilotSteps, the ladder does not adapt.

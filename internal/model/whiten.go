@@ -18,7 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// This file has train.whiten for the weights of a plain energy; docs/decisions/051-plain-recipe.md has the reasons.
+// This file has train.whiten for the weights of a plain energy; internal/energy/DESIGN.md has the reasons.
 
 // A whitener finds the dense layers of a network that read the rows, and makes up for the units and correlations of these.
 type whitener struct{ model *Model }

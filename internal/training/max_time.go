@@ -11,7 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// This file ends a training by train.max_time; docs/decisions/052-time-and-cards.md has the reasons.
+// This file ends a training by train.max_time; internal/training/DESIGN.md has the reasons.
 
 const (
 	// cooldownShare is the part of the training in which the rate falls.

@@ -30,7 +30,7 @@ var intercepted struct {
 }
 
 // callbackCounters has the place of xla::on_send_guard among the variables of a thread, by the hash of a plugin. While that number is positive, XLA runs a
-// program on the calling thread, which saves waking two threads (decision 005). Later plugins have the option "asynchronous" for this.
+// program on the calling thread, which saves waking two threads (pkg/DESIGN.md). Later plugins have the option "asynchronous" for this.
 var callbackCounters = map[string]uint64{"88c3f28c5900f48ad4a82cab9e79bba9537809743395e341485f8794268820dc": 0x70}
 
 // client says how the programs of one of our clients are compiled.

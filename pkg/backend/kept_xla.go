@@ -19,7 +19,7 @@ import (
 )
 
 // compileKept compiles a program, or loads it if it was compiled before, on this machine and with the same settings. go-xla has no function
-// for this (decision 027).
+// for this (pkg/DESIGN.md).
 func compileKept(kind C.plugin_kind, store *compiled.Store, settings string, args *C.PJRT_Client_Compile_Args) *C.PJRT_Error {
 	key := programKey(settings, text(args.program.format, args.program.format_size), text(args.options, args.options_size),
 		text(args.program.code, args.program.code_size))

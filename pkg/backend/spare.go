@@ -10,7 +10,7 @@ import (
 //
 // While one thread runs a small loss on XLA, the others wait for the next chain steps without sleeping. If none of its processors is idle,
 // Go's scheduler takes that of a thread in C after 20 µs and wakes another thread for it (retake in runtime/proc.go). Its monitor then also
-// keeps waking at that rate. Both take a core from the training, for a twentieth of a step (decision 005).
+// keeps waking at that rate. Both take a core from the training, for a twentieth of a step (pkg/DESIGN.md).
 func spareProcessor(threads int) (undo func()) {
 	if os.Getenv("GOMAXPROCS") != "" || runtime.GOMAXPROCS(0) != threads {
 		return func() {}

@@ -29,7 +29,7 @@ var variables = [][2]string{
 	{"JOB_COMPLETION_INDEX", "the default of `replica --id`"},
 	{"RANK", "with `WORLD_SIZE`, and like the variables of Slurm and MPI: [which task](../howto/slurm.md#other-launchers) `coordinator run` or `replica` is"},
 	{"PJRT_PLUGIN_LIBRARY_PATH", "folders to search for XLA plugins, separated by colons"},
-	{"XLA_FLAGS", "flags of XLA; if it is set, Kelvin adds [none of its own](../decisions/005-xla-on-a-cpu.md#small-products-on-one-thread)"},
+	{"XLA_FLAGS", "flags of XLA; if it is set, Kelvin adds [none of its own](../../pkg/DESIGN.md#xla-on-a-cpu)"},
 	{"CUDA_VISIBLE_DEVICES", "the GPUs that may be used"},
 	{"GOGC", "replaces the rule by which a coordinator with large parameters collects garbage earlier than Go would"},
 	{"GOMEMLIMIT", "replaces the limit on Go's memory that Kelvin derives from the machine or container"},

@@ -5,7 +5,7 @@
 //	blocks := dependence.Divide(rows.N, found.BlockRows, found.Time)
 //	order := blocks.Split(stream.Perm(rows.N), rows.N/5)
 //
-// docs/decisions/046-dependent-rows.md has the reasons.
+// internal/data/DESIGN.md has the reasons.
 package dependence
 
 import (

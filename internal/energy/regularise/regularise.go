@@ -1,6 +1,6 @@
 // Package regularise has two terms that a dense network adds to its negative log-likelihood. A prior pulls its score towards that of the
 // mixture that is fitted to the rows, and a search finds spurious minima between the rows and the wall, which are then raised.
-// docs/decisions/051-plain-recipe.md has the reasons.
+// internal/energy/DESIGN.md has the reasons.
 //
 //	terms := regularise.New(regularise.Config{Mixture: q, Reference: reference, Wall: wall, Rows: rows, Prior: 0.3, SearchPoints: 64})
 //	state := make([]float32, terms.StateSize())

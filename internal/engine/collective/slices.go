@@ -1,5 +1,5 @@
 // Package collective reduces and broadcasts vectors between the processes of a training, so that no process sends or receives more than a
-// few copies of a vector, however many processes there are (decision 017).
+// few copies of a vector, however many processes there are (internal/engine/DESIGN.md).
 //
 // A vector is cut into slices, and each slice has an owner. In a reduction every source sends each slice to its owner, which combines the
 // slices of all sources in a fixed order and sends the result to the roots: a reduce-scatter and a gather. A broadcast is the same with one

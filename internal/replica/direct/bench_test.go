@@ -23,7 +23,7 @@ func processorTime(b *testing.B) time.Duration {
 }
 
 // BenchmarkSlices moves 100 slices of 200 kB from one replica to another, and reports the processor seconds of all parties for a GB: over
-// a direct connection with TLS, and pushed without TLS through a NATS server on each node, joined by a route (decision 017).
+// a direct connection with TLS, and pushed without TLS through a NATS server on each node, joined by a route (internal/engine/DESIGN.md).
 func BenchmarkSlices(b *testing.B) {
 	const slices, size = 100, 200_000
 	data, arrived := make([]byte, size), make(chan struct{}, slices)

@@ -1,4 +1,4 @@
-// Package direct carries large blobs from one process to another over HTTP/2 and TLS, past the message server (decision 017).
+// Package direct carries large blobs from one process to another over HTTP/2 and TLS, past the message server (internal/engine/DESIGN.md).
 //
 // A [Sender] lives for one generation, and listens at the [Port] of its process. Its [Address] has the hash of the port's certificate, and a
 // secret of its own. The address is passed on over NATS, where only the replicas of one experiment can read it, so no authority is needed. Every

@@ -1,6 +1,6 @@
 // Package subfamily samples Potts models whose chains do not pass between the subfamilies of an alignment. It divides all sequences into a
 // cell for each subfamily, and gives each cell a ladder that never leaves it, from a profile of the cell to the model. Z is the sum over the
-// cells, so they never compete on the middle rungs. docs/decisions/043-potts-models.md has the reasons.
+// cells, so they never compete on the middle rungs. internal/sampling/DESIGN.md has the reasons.
 //
 //	s, err := subfamily.Find(ctx, family, seed) // nil if the chains mix
 //	m, err := s.Measure(ctx, subfamily.Lengths{Adapt: 62, Scans: 100, Longest: 1000, Draws: 512}, nil)

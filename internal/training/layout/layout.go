@@ -1,5 +1,5 @@
 // Package layout chooses the rungs, the GPUs, the batch, the shards and the groups of a new training, for all commands. It compares the estimated times
-// to the same fit: the step of package plan, times the steps that the batch needs. docs/decisions/052-time-and-cards.md has the reasons.
+// to the same fit: the step of package plan, times the steps that the batch needs. internal/training/DESIGN.md has the reasons.
 //
 //	choice, err := layout.choose(ctx, m, layout.Machines{Replicas: 64, Cards: 8})
 //	m, err = model.BuildWith(cfg, model.Divided(own, choice.Division), nil)
