@@ -30,24 +30,13 @@ type Fingerprint struct {
 	Arithmetic string `json:"arithmetic,omitempty"`
 }
 
-// Revision 2 of each kind runs chain steps in short blocks, in separate programs. The current ones move ladders with the same bits on every
-// architecture. Revision 8 of XLA and revision 9 of kind go renew the bases of SOAP by orthogonal iteration.
-// TestRevisionsFollowDigests of internal/cli fails if the bits of a default recipe change without a new revision.
-
-// cudaRevision is the revision of XLA on CUDA. Revision 4 joins learning and exploring from the first step on, and has other sweeps over sites.
-// Revision 5 has other formulas for the functions of imported models. Revision 6 gives grouped convolutions to cuDNN, and rounds factors
-// only in wide products of a training. Revision 7 rounds them only in hidden layers.
-const cudaRevision = 8
-
-// cpuRevision is the revision of XLA on the CPU. Revision 3 sums the gradient of a first layer's weights in another order. Revision 5 has sines
-// of its own, and revision 6 convolutions. Revision 7 has other formulas for the functions of imported models.
-const cpuRevision = 8
-
-// goRevision is the revision of kind go. Up to revision 2 it ran on GoMLX's Go backend, with operations on whole arrays. Revision 3 summed
-// over rows in another order. Revision 6 has another formula for SiLU, and other blocks for sums of one number per row. Revision 7
-// recognises activations by their algebra, and sums over tokens in the same order on every processor. Revision 8 fuses loops across
-// linear layers on tokens or edges, which changes the order of sums over their rows; beside it, XLA gets shorter blocks of chain steps.
-const goRevision = 9
+// The revisions of XLA on CUDA, of XLA on the CPU, and of kind go. TestRevisionsFollowDigests of internal/cli fails if the bits of a default
+// recipe change without a new one.
+const (
+	cudaRevision = 9
+	cpuRevision  = 9
+	goRevision   = 10
+)
 
 // cpuDevices is the option of XLA's CPU client that its number of threads depends on, in addition to NPROC.
 const cpuDevices = "cpu_device_count"
