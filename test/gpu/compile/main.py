@@ -49,6 +49,7 @@ TRAININGS = {
     "mixture reference": f"examples/particles.yaml {WITH_LOG_Z} --set tempering.reference=mixture --set tempering.rungs=3",
     LARGE: f"{shlex.quote(str(WORK / 'wide.yaml'))} {SHORT}",
     "score prior and SOAP": f"examples/python/two-moons.yaml {SHORT} --set optimizer.kind=soap",
+    "molecule": f"test/gpu/molecule.yaml {SHORT} --set data.path={shlex.quote(str(WORK / 'frames.npy'))}",
     "flow matching": "examples/flow-matching.yaml",
     "score matching": f"examples/score-matching.yaml {SHORT}",
     "conditional": f"{shlex.quote(str(WORK / 'conditional.yaml'))} {SHORT}",
@@ -122,6 +123,8 @@ def prepare(packages: Path) -> dict[str, str]:
     wide = "import sys, numpy as n; n.save(sys.argv[1], n.random.default_rng(0).normal(size=(1000, 32)).astype('float32'))"
     run(sys.executable, "-c", wide, WORK / "wide.npy", env=os.environ | {"PYTHONPATH": str(packages)})
     (WORK / "wide.yaml").write_text("data: {path: wide.npy}\nmodel: {kind: mlp, base: student, blend: true}\n")
+    frames = "import sys, numpy as n; r = n.random.default_rng(0); n.save(sys.argv[1], r.normal(size=15) + r.normal(0, 0.02, (512, 15)))"
+    run(sys.executable, "-c", frames, WORK / "frames.npy", env=os.environ | {"PYTHONPATH": str(packages)})
     write_cifar(WORK / "cifar10")
     write_rings(WORK)
     (WORK / "dev").mkdir(exist_ok=True)
