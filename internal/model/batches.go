@@ -55,8 +55,9 @@ func (m *Model) fillBatch(step, from, to int, x []float32, labels []int32, state
 	m.Data.Prefetch(rows)
 	for k, row := range rows {
 		position := from + k
+		out := x[position*m.Data.Dim:]
 		for j, v := range state(row, position) {
-			x[position*m.Data.Dim+j] = float32(v)
+			out[j] = float32(v)
 		}
 		if labels != nil {
 			labels[position] = int32(m.Data.Labels[row])

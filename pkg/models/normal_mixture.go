@@ -435,7 +435,7 @@ type NormalMixtureNodes struct {
 // each multiplies x [batch, dim] by the matrices of all components, [batch, K·dim].
 func (l *NormalMixtureNodes) each(x, matrix *Node, n int) *Node {
 	if !l.diagonal {
-		return times(x, matrix)
+		return derivatives.TimesLower(x, matrix)
 	}
 	if n == 1 {
 		return Mul(x, matrix)
@@ -566,6 +566,10 @@ func (w whitened) Prepare(weights []*Node) Fn {
 		if len(w.matrix) == w.dim {
 			return f(Mul(z, constRow(x, w.matrix)))
 		}
-		return f(times(z, Reshape(ConstAs(x, w.matrix), w.dim, w.dim)))
+		matrix := Reshape(ConstAs(x, w.matrix), w.dim, w.dim)
+		if w.real != nil {
+			return f(times(z, matrix))
+		}
+		return f(derivatives.TimesLower(z, matrix))
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/gomlx/compute/dtypes"
 	"github.com/gomlx/gomlx/core/autodiff"
 	. "github.com/gomlx/gomlx/core/graph"
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
@@ -124,4 +125,33 @@ func TestDerivativesOfFactors(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The stripes give the whole product, and its first two derivatives.
+func TestTimesLowerLeavesOutOnlyZeros(t *testing.T) {
+	const dim, rows = 101, 3
+	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
+		for _, n := range []int{1, 3} {
+			lower, x := matrices(n, dim), testutil.Filled(0, rows, dim)
+			copy(x.Data, lower.Data)
+			for at := range lower.Data {
+				if at%dim > at/dim%dim {
+					lower.Data[at] = 0
+				}
+			}
+			got := testutil.Eval(t, b, dtypes.Float32, []testutil.Tensor{x, lower}, func(in []*Node) (out []*Node) {
+				x, w := in[0], Reshape(in[1], n*dim, dim)
+				for _, y := range []*Node{derivatives.TimesLower(x, w), DotGeneral(x, []int{1}, nil, w, []int{1}, nil)} {
+					slope := autodiff.Gradient(ReduceAllSum(Square(y)), x)[0]
+					out = append(out, y, slope, autodiff.Gradient(ReduceAllSum(Square(slope)), x)[0])
+				}
+				return out
+			})
+			for order := range 3 {
+				if want := got[3+order]; !(floats.Distance(got[order], want, 2) < 1e-5*floats.Norm(want, 2)) {
+					t.Errorf("%d matrices: derivative %d differs from that of the whole product", n, order)
+				}
+			}
+		}
+	})
 }

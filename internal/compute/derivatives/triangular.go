@@ -7,6 +7,8 @@ import (
 	"github.com/gomlx/compute/dtypes"
 	"github.com/gomlx/compute/shapes"
 	. "github.com/gomlx/gomlx/core/graph"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/lanes"
 )
 
 // Factors of square matrices [batch, n, n]. The Go backend has neither loops nor factorizations, so the graph contains every step: column by
@@ -232,3 +234,24 @@ func product(x, y *Node, turnX, turnY bool) *Node {
 }
 
 func transpose(a *Node) *Node { return TransposeAllAxes(a, 0, 2, 1) }
+
+// TimesLower builds the products of rows x [batch, dim] with n lower triangular matrices [n·dim, dim], as [batch, n·dim]. Large matrices are
+// cut into stripes of rows, so that the products and their derivatives leave out most of the zeros.
+func TimesLower(x, matrices *Node) *Node {
+	const minDim, stripes = 96, 4
+	times := func(x, w *Node) *Node { return DotGeneral(x, []int{1}, nil, w, []int{1}, nil) }
+	batch, dim := x.Shape().Dim(0), x.Shape().Dim(1)
+	if dim < minDim {
+		return times(x, matrices)
+	}
+	n := matrices.Shape().Dim(0) / dim
+	matrices = Reshape(matrices, n, dim, dim)
+	parts, to := make([]*Node, stripes), dim
+	for i := stripes - 1; i >= 0; i-- {
+		from := i * dim / stripes / lanes.Panel * lanes.Panel // The kernels of a CPU compute whole panels.
+		stripe := Slice(matrices, AxisRange(), AxisRange(from, to), AxisRange(0, to))
+		parts[i] = Reshape(times(Slice(x, AxisRange(), AxisRange(0, to)), Reshape(stripe, n*(to-from), to)), batch, n, to-from)
+		to = from
+	}
+	return Reshape(Concatenate(parts, 2), batch, n*dim)
+}

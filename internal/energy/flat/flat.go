@@ -15,6 +15,7 @@ import (
 	. "github.com/gomlx/gomlx/core/graph"
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -259,7 +260,7 @@ func (b nodes) measure(x *Node) (centred, outer, radius *Node) {
 	if last == 2*dim {
 		z = Div(centred, shape)
 	} else {
-		z = DotGeneral(centred, []int{1}, nil, shape, []int{1}, nil)
+		z = derivatives.TimesLower(centred, shape)
 	}
 	square := ReduceSum(Square(z), -1)
 	radius = BroadcastToShape(Reshape(Slice(b.numbers, AxisElem(last))), square.Shape())

@@ -61,6 +61,8 @@ func (q *Mixture) buildSquares(x *Node) (squares *Node) {
 		case fixed.IsCollected(g) && components*rank*q.Dim >= fixed.MinSize: // As a constant it would take minutes to compile.
 			matrix := Reshape(Slice(q.input().In(g), AxisRange(at, at+rows*s.columns)), rows, s.columns)
 			z = DotGeneral(left, []int{1}, nil, ConvertDType(matrix, x.DType()), []int{1}, nil)
+		case s.to-s.from == q.Dim:
+			z = derivatives.TimesLower(x, buildConstant(x, q.expandStripe(s), rows, q.Dim))
 		default:
 			z = DotGeneral(left, []int{1}, nil, buildConstant(x, q.expandStripe(s), rows, s.columns), []int{1}, nil)
 		}
