@@ -49,7 +49,6 @@ func (w *weigher) prepareAnnealer(ctx context.Context, draws int) {
 func (w *weigher) measureAnnealed(ctx context.Context, n int) (*pool, error) {
 	// A share of goodShare of the draws should be effective. Beyond manyMoves, more draws gain as much as more moves.
 	const goodShare, poorShare, manyMoves = 0.35, 0.15, 128
-	const margin = 1.5 // A pilot overrates its ESS.
 	w.prepareAnnealer(ctx, minRows)
 	for moves := minMoves; moves <= maxMoves; moves *= 2 {
 		stepSizes := make([]float32, moves)
@@ -66,16 +65,28 @@ func (w *weigher) measureAnnealed(ctx context.Context, n int) (*pool, error) {
 			continue
 		}
 		p := newPool(Findings{Method: Method{StepSizes: stepSizes}}, n, w.Start.Dim())
-		hasHeavyTail, err := w.measureStage(ctx, p, int(margin*MinESS/share))
-		if err == nil && !hasHeavyTail && p.sample.ESS() < MinESS {
-			hasHeavyTail, err = w.measureStage(ctx, p, 2*p.draws)
-		}
+		hasHeavyTail, err := w.measureInStages(ctx, p, int(MinESS/share))
 		if err != nil || effort.Trusts(p.sample.ESS(), hasHeavyTail) {
 			p.LogZError = math.Hypot(p.LogZError, hiddenDrift) // Moves that mix slowly leave rare weights that so few draws do not show.
 			return p, err
 		}
 	}
 	return nil, nil
+}
+
+// measureInStages measures Z by annealed draws, of which a pilot expects so many to reach MinESS. Cheap draws get a margin at once, since a
+// pilot overrates its ESS. Costly ones get it only if they need it.
+func (w *weigher) measureInStages(ctx context.Context, p *pool, expected int) (hasHeavyTail bool, err error) {
+	const maxCheapWork = 96 * 128 // moves times coordinates
+	if len(p.StepSizes)*w.Start.Dim() > maxCheapWork {
+		if hasHeavyTail, err = w.measureStage(ctx, p, expected); err != nil || effort.Trusts(p.sample.ESS(), hasHeavyTail) {
+			return hasHeavyTail, err
+		}
+	}
+	if hasHeavyTail, err = w.measureStage(ctx, p, expected*3/2); err != nil || hasHeavyTail || p.sample.ESS() >= MinESS {
+		return hasHeavyTail, err
+	}
+	return w.measureStage(ctx, p, 2*p.draws)
 }
 
 // draw anneals some draws, with a move for each step size. A pilot adapts and writes these instead, so its weights are not exact.
