@@ -23,9 +23,9 @@ const (
 type anchor struct {
 	x     []float64 // [dim]
 	slope []float64 // the gradient that the prior wants the network to have, [dim]
-	// root times width is the root of the covariance of the mixture's component at x.
-	root  triangle
-	width float64
+	// The factor of the mixture's component at x, times width, is the root of its covariance.
+	component int
+	width     float64
 
 	logReference float64 // of a row
 }
@@ -83,6 +83,7 @@ func (t *Terms) describeAnchor(x []float64) anchor {
 
 // measureMixture returns the anchor with −∇log q at a point [dim], and with the component that explains it best.
 func measureMixture(q *models.NormalMixture, x []float64) anchor {
+	const negligiblePrecision = 1e-12 // With many columns, all components but one have less.
 	dim, widths := len(x), len(q.Widths)
 	residuals := make([][]float64, len(q.Weights))
 	shares := make([]float64, 0, len(q.Weights)*widths)
@@ -96,7 +97,7 @@ func measureMixture(q *models.NormalMixture, x []float64) anchor {
 		}
 	}
 	logDensity := floats.LogSumExp(shares)
-	a := anchor{x: x, slope: make([]float64, dim), root: q.Factors[floats.MaxIdx(shares)/widths]}
+	a := anchor{x: x, slope: make([]float64, dim), component: floats.MaxIdx(shares) / widths}
 	variance := 0.0
 	for k := range q.Weights {
 		precision := 0.0
@@ -105,7 +106,9 @@ func measureMixture(q *models.NormalMixture, x []float64) anchor {
 			precision += share / (width * width)
 			variance += float64(share * width * width)
 		}
-		floats.AddScaled(a.slope, precision, triangle(q.Factors[k]).solveTransposed(residuals[k]))
+		if precision > negligiblePrecision {
+			floats.AddScaled(a.slope, precision, triangle(q.Factors[k]).solveTransposed(residuals[k]))
+		}
 	}
 	a.width = math.Sqrt(variance)
 	return a

@@ -1,6 +1,10 @@
 package regularise
 
-import "gonum.org/v1/gonum/floats"
+import (
+	"gonum.org/v1/gonum/floats"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
+)
 
 // This file has the prior. At an anchor whose component has the covariance LLᵀ, d = ‖Lᵀ(∇E + ∇log q)‖² is the squared difference of the two
 // scores, which has no unit. With D the mean of d over the rows, the loss gets
@@ -25,17 +29,10 @@ func (t *Terms) pullScores(chosen []anchor, probes []probe) (terms []term) {
 		}
 		return terms
 	}
-	gaps := make([][]float64, len(chosen))
+	gaps, directions := t.measureGaps(chosen, probes)
 	meanSquare := minGap
-	for i, a := range chosen {
-		gaps[i] = make([]float64, t.dim)
-		if probes[i].isFinite() {
-			gaps[i] = a.root.multiplyTransposed(floats.SubTo(gaps[i], probes[i].gradient, a.slope))
-			floats.Scale(a.width, gaps[i])
-		}
-		if i < rowsPerStep {
-			meanSquare += floats.Dot(gaps[i], gaps[i]) / rowsPerStep
-		}
+	for _, gap := range gaps[:rowsPerStep] {
+		meanSquare += floats.Dot(gap, gap) / rowsPerStep
 	}
 	for i, a := range chosen {
 		length := floats.Norm(gaps[i], 2)
@@ -47,10 +44,9 @@ func (t *Terms) pullScores(chosen []anchor, probes []probe) (terms []term) {
 		if i >= rowsPerStep {
 			perSquare = t.Prior / drawsPerStep / (meanSquare + float64(length*length))
 		}
-		direction := a.root.multiply(gaps[i])
 		var pair [2]term
 		for k, sign := range []float64{1, -1} {
-			x := floats.AddScaledTo(make([]float64, t.dim), a.x, sign*differenceStep*a.width/length, direction)
+			x := floats.AddScaledTo(make([]float64, t.dim), a.x, sign*differenceStep*a.width/length, directions[i])
 			pair[k] = term{x, sign * perSquare * length / differenceStep}
 		}
 		if t.Bounds.Outside(pair[0].x) >= 0 || t.Bounds.Outside(pair[1].x) >= 0 {
@@ -59,4 +55,31 @@ func (t *Terms) pullScores(chosen []anchor, probes []probe) (terms []term) {
 		terms = append(terms, pair[:]...)
 	}
 	return terms
+}
+
+// measureGaps returns g = Lᵀ(∇E + ∇log q) at each anchor, and the factor of its component times g, both [n][dim]. They are 0 where the
+// network is not finite.
+func (t *Terms) measureGaps(chosen []anchor, probes []probe) (gaps, directions [][]float64) {
+	gapsOf, directionsOf := make([][][]float64, len(t.roots)), make([][][]float64, len(t.roots)) // by component
+	for i, a := range chosen {
+		gap, direction := make([]float64, t.dim), make([]float64, t.dim)
+		if probes[i].isFinite() {
+			floats.Scale(a.width, floats.SubTo(gap, probes[i].gradient, a.slope))
+		}
+		gaps, directions = append(gaps, gap), append(directions, direction)
+		gapsOf[a.component], directionsOf[a.component] = append(gapsOf[a.component], gap), append(directionsOf[a.component], direction)
+	}
+	for k, r := range t.roots {
+		r.multiplyTransposed(gapsOf[k])
+		for i, gap := range gapsOf[k] {
+			copy(directionsOf[k][i], gap)
+		}
+		r.multiply(directionsOf[k])
+	}
+	for i, direction := range directions {
+		if !stats.AllFinite(direction) { // A huge gradient overflows in the products.
+			clear(gaps[i])
+		}
+	}
+	return gaps, directions
 }

@@ -60,9 +60,10 @@ type Terms struct {
 	Config
 	dim     int
 	anchors func() anchors
+	roots   []root // of the components of the Mixture, for the prior
 
 	// For the search: the root of the wall's covariance, and the density of the reference.
-	wallRoot      triangle
+	wallRoot      root
 	logReferences normals.LogDensities
 }
 
@@ -73,8 +74,11 @@ func New(c Config) *Terms {
 	}
 	t := &Terms{Config: c, dim: c.Mixture.Dim()}
 	t.anchors = sync.OnceValue(t.describeAnchors)
+	for k := 0; c.Prior != 0 && k < len(c.Mixture.Factors); k++ {
+		t.roots = append(t.roots, newRoot(c.Mixture.Factors[k], t.dim))
+	}
 	if c.SearchPoints > 0 {
-		t.wallRoot, t.logReferences = c.Wall.Factor(t.dim), normals.Prepare(c.Reference)
+		t.wallRoot, t.logReferences = newRoot(c.Wall.Factor(t.dim), t.dim), normals.Prepare(c.Reference)
 	}
 	return t
 }
@@ -137,12 +141,12 @@ func (t *Terms) Step(step int, state []float32, network Network) (Points, error)
 	stream := rng.New(t.Seed, rng.Regularise, uint64(step)+1, 0)
 	chosen := t.anchors().choose(t.numAnchors(), stream)
 	searchers := t.readSearchers(state, stream)
-	var x []float64
+	x := make([]float64, 0, t.NumProbes()*t.dim)
 	for _, a := range chosen {
 		x = append(x, a.x...)
 	}
-	for i := range searchers {
-		x = append(x, t.locate(&searchers[i])...)
+	for _, point := range t.locate(searchers) {
+		x = append(x, point...)
 	}
 	probes, err := t.evaluate(x, network)
 	if err != nil {

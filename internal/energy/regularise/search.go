@@ -71,18 +71,23 @@ func (t *Terms) writeSearchers(state []float32, searchers []searcher) {
 	}
 }
 
-// locate returns the point [dim] of a searcher. One beyond a bound is folded back, and goes on from there on another sphere. It gives up if
-// that has brought it among the rows.
-func (t *Terms) locate(s *searcher) []float64 {
-	x := t.wallRoot.multiply(s.Z)
-	floats.Add(x, t.Wall[:t.dim])
-	if t.fold(x) {
-		s.Z = t.Wall.Whiten(x, t.dim)
-		if s.radius = floats.Norm(s.Z, 2); s.radius < t.anchors().inner {
-			s.radius = 0
+// locate returns the coordinates of the searchers, [n][dim]. One beyond a bound is folded back, and goes on from there on another sphere.
+// It gives up if that has brought it among the rows.
+func (t *Terms) locate(searchers []searcher) (points [][]float64) {
+	for _, s := range searchers {
+		points = append(points, slices.Clone(s.Z))
+	}
+	t.wallRoot.multiply(points)
+	for i, x := range points {
+		floats.Add(x, t.Wall[:t.dim])
+		if s := &searchers[i]; t.fold(x) {
+			s.Z = t.Wall.Whiten(x, t.dim)
+			if s.radius = floats.Norm(s.Z, 2); s.radius < t.anchors().inner {
+				s.radius = 0
+			}
 		}
 	}
-	return x
+	return points
 }
 
 // findUsualLogWeight returns the median of −f − log Reference over rows, whose probes come first. A mean would follow outliers.
@@ -100,13 +105,15 @@ func (t *Terms) raiseMinima(searchers []searcher, probes []probe, usual float64)
 		return nil
 	}
 	x := make([]float64, 0, len(probes)*t.dim)
-	for _, p := range probes {
-		x = append(x, p.x...)
+	slopes := make([][]float64, len(probes)) // in the coordinates of the wall
+	for i, p := range probes {
+		x, slopes[i] = append(x, p.x...), slices.Clone(p.gradient)
 	}
+	t.wallRoot.multiplyTransposed(slopes)
 	logReferences := t.logReferences(x)
 	for i, p := range probes {
 		s := &searchers[i]
-		if !p.isFinite() || s.radius == 0 {
+		if !p.isFinite() || !stats.AllFinite(slopes[i]) || s.radius == 0 {
 			s.radius = 0
 			terms = append(terms, term{x: p.x})
 			continue
@@ -116,7 +123,7 @@ func (t *Terms) raiseMinima(searchers []searcher, probes []probe, usual float64)
 			s.excess = min(excess, maxExcess)
 		}
 		terms = append(terms, term{p.x, -raiseWeight * s.excess / float64(len(probes))})
-		s.Step(t.wallRoot.multiplyTransposed(p.gradient), s.radius, true)
+		s.Step(slopes[i], s.radius, true)
 	}
 	return terms
 }
