@@ -39,7 +39,7 @@ func (m *Model) Ask(name string, l engine.Learner) (*ask.Model, error) {
 	}
 	out := &ask.Model{
 		Name: name, Data: datasets.AboutOf(m.Data, nil).Empty(scaling), Energy: m.chains.Spec.Energy(), Weights: w.Theta,
-		Whole: m.dequantisedColumns(), Pairwise: ask.IsPairwise(m.Network),
+		Whole: m.dequantisedColumns(), Pairwise: ask.IsPairwise(m.Network), LacksBase: m.Config.Model.Base == "none",
 		Labelled: func() (*ask.Labelled, error) { return m.labelled(name) },
 	}
 	if out.Tails, err = m.tails().fit(w.Theta, BetaOf(m)); err != nil {

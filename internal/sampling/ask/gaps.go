@@ -26,6 +26,7 @@ import (
 //  3. annealed chains from the first, see anneal.go.
 //
 // All three are importance samples with the exact density of what was drawn, so a proposal may leave out components without any bias.
+// An energy without a base gets only the first: the others would follow it outwards, and give an infinite mass a finite estimate.
 
 const (
 	// pilotDraws judge a proposal. From an ESS of goodShare of them on, no better one is sought.
@@ -150,7 +151,7 @@ func (d *gapDensity) weigh(ctx context.Context, e effort) (*weighted, error) {
 			return nil, err
 		}
 	}
-	if e.annealedESS == 0 || w.ess == 0 || w.doubt == "" && w.ess >= e.annealedESS/2 {
+	if e.annealedESS == 0 || d.lead().LacksBase || w.ess == 0 || w.doubt == "" && w.ess >= e.annealedESS/2 {
 		return w, nil
 	}
 	annealed, err := d.anneal(ctx, e.annealedESS)
@@ -167,7 +168,9 @@ func (d *gapDensity) weigh(ctx context.Context, e effort) (*weighted, error) {
 func (d *gapDensity) chooseProposal(ctx context.Context) (best *students.Mixture, ofBest *weighted, err error) {
 	for _, isFitted := range []bool{len(d.gaps) >= manyGaps, len(d.gaps) < manyGaps} {
 		proposal := d.guide
-		if isFitted {
+		if isFitted && d.lead().LacksBase {
+			continue
+		} else if isFitted {
 			if proposal, err = d.fitProposal(ctx); err != nil {
 				return nil, nil, err
 			}

@@ -65,6 +65,8 @@ type Model struct {
 	Large     *students.Mixture
 	Reference *models.NormalMixture
 	Blend     *Blend // nil unless Energy is a blend with Large
+	// LacksBase says that nothing confines Energy, so its integral over gaps may be infinite.
+	LacksBase bool
 	// Programs keeps those of the network for the next question about gaps; nil compiles them for each product.
 	Programs *engine.Programs
 
