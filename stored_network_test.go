@@ -50,20 +50,25 @@ func TestRunsOfAnEarlierGoMLXOpenAndResume(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		check := func(want []float64, m *kelvin.Model, err error) {
+		// The gradient of the last bias is only rounding error, so further steps decide the energies only up to a constant.
+		check := func(want []float64, isResumed bool, m *kelvin.Model, err error) {
 			if err != nil {
 				t.Fatalf("%s: %v", name, err)
 			}
 			defer m.Close()
-			if got, err := m.Energy(t.Context(), rows[:3]); err != nil || !floats.EqualApprox(got, want, 1e-3) {
+			got, err := m.Energy(t.Context(), rows[:3])
+			if err == nil && isResumed {
+				floats.AddConst(want[0]-got[0], got)
+			}
+			if err != nil || !floats.EqualApprox(got, want, 1e-3) {
 				t.Errorf("%s: energies %v, want %v: %v", name, got, want, err)
 			}
 		}
 		dir := filepath.Join(stored, name)
 		m, err := kelvin.Open(t.Context(), dir, kelvin.Options{Energy: energy})
-		check(tc.opened, m, err)
+		check(tc.opened, false, m, err)
 		m, err = kelvin.Train(t.Context(), rows, kelvin.Options{Energy: energy, Steps: 40, Dir: dir, Resume: true,
 			Set: []string{"evaluate.figures=false", "evaluate.samples=100", "backend.kind=go"}})
-		check(tc.resumed, m, err)
+		check(tc.resumed, true, m, err)
 	}
 }
