@@ -55,8 +55,12 @@ func (p *pool) add(some *weighted, stream *rng.Stream) {
 func (p *pool) logMean() float64 { return p.sample.LogSum() - math.Log(float64(p.weights)) }
 
 // reviseLogZ takes log Z from all draws if their standard error is larger than that of the draws that have measured it. The later ones
-// have then hit mass that those lack. Otherwise the measurement stays, since its number of draws did not depend on their weights.
+// have then hit mass that those lack. Otherwise the measurement stays, since its number of draws did not depend on their weights. A bridge
+// also counts mass that no draw has hit, so it only gives way to a larger mean.
 func (p *pool) reviseLogZ() {
+	if p.Chains > 0 && p.logMean() <= p.LogZ+p.LogZError {
+		return
+	}
 	if variance := 1/p.sample.ESS() - 1/float64(p.weights); variance > p.LogZError*p.LogZError {
 		p.LogZ, p.LogZError = p.logMean(), math.Sqrt(variance)
 	}

@@ -111,7 +111,7 @@ func Sample(ctx context.Context, b *backend.Backend, blend Blend, n int, stream 
 	if err := w.fill(ctx, p, nil); err != nil {
 		return nil, nil, err
 	}
-	if known == nil && p.Chains == 0 {
+	if known == nil {
 		p.reviseLogZ()
 	}
 	return w.takeSamples(ctx, p, n)

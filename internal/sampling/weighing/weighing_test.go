@@ -264,6 +264,18 @@ func TestALaterHeavyDrawRevisesLogZ(t *testing.T) {
 	}
 }
 
+// The draws have the mean weight 2, of which one has half.
+func TestABridgeGivesWayOnlyToMoreMass(t *testing.T) {
+	for bridged, want := range map[float64]float64{0: math.Log(2), 1: 1} {
+		p := newPool(Findings{LogZ: bridged, LogZError: 0.1, Chains: 128}, 1, 1)
+		logWeights := append(make([]float64, 999), math.Log(1001))
+		p.add(&weighted{draws: len(logWeights), items: make([][]float32, len(logWeights)), logWeights: logWeights}, newStream(0))
+		if p.reviseLogZ(); math.Abs(p.LogZ-want) > 1e-9 {
+			t.Errorf("a bridge of %g gives %s, want %g", bridged, p.Verdict(), want)
+		}
+	}
+}
+
 func TestAnnealingGoesOnAfterAHeavyDraw(t *testing.T) {
 	p := newPool(Findings{Method: Method{StepSizes: make([]float32, 128)}}, 1, 128)
 	add := func(logWeights ...float64) {
