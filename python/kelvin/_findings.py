@@ -41,6 +41,7 @@ CODES = {
     "no_score": Kind("corrected", "mutants that get NaN"),
     "no_evaluation": Kind("corrected", "a job without metrics"),
     "lost_journal": Kind("corrected", "calls of a function that are made again"),
+    "lost_energies": Kind("corrected", "a pickle of samples without the energies that their model can no longer compute"),
     "other_job": Kind("corrected", "a job that gets another name"),
     "other_folder": Kind("corrected", "a later result that gets another folder"),
     "empty_columns": Kind("corrected", "columns without values, which are left out"),

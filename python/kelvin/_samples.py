@@ -12,7 +12,8 @@ from typing import Any
 import numpy as np
 
 from ._frames import Schema
-from ._program import KelvinError, warn
+from . import _findings
+from ._program import KelvinError
 from ._session import Deferred
 
 _MAX_PICKLED = 1 << 24  # numbers of log likelihoods and predictions
@@ -107,7 +108,7 @@ class Samples(np.ndarray):
                 found[name] = getattr(self, name)
             except KelvinError as refusal:  # The samples are worth more than their energies.
                 found[name] = None
-                warn(f"the pickle has no {name}: {refusal}")
+                _findings.warn("lost_energies", f"the pickle has no {name}: {refusal}")
         return _unpickle, (self.x, found)
 
     def __getitem__(self, key: Any) -> Any:
