@@ -120,7 +120,7 @@ func TestChecksBecomeRarerWithTheGPUs(t *testing.T) {
 		{"a given interval", slowChecks + " train.steps=10000000 evaluate.every=100000", on, 1, 7},
 		{"a given patience", slowChecks + " train.max_time=1h train.patience=6", on, 1, 6},
 	} {
-		given := load(append(strings.Fields(tc.sets), "train.batch=2048")...)
+		given := load(append(strings.Fields(tc.sets), "train.batch=2048", "tempering.rungs=6")...) // which spares the pilot run
 		cfg, choice := Apply(t.Context(), given, tc.on)
 		if cfg.Evaluate.Every != tc.factor*given.Evaluate.Every || cfg.Train.Patience != tc.patience || cfg.Train.AllSteps != given.Train.AllSteps {
 			t.Errorf("%s: a check every %d steps with a patience of %d, want %d times %d with %d: %s",
