@@ -4,7 +4,7 @@
 
 It prints a JSON line for each run, and for the two mixtures that it has fitted. Where Kelvin withholds its likelihood, the judge's is only
 printed as nll_at_least or kl_at_least. Kelvin's time is that of its whole process, with compilation and evaluation. The controls are persistent
-CD and noise-contrastive estimation of the same network, whose best setting counts, by the true error, and a flow. NCE corrects the
+CD and noise-contrastive estimation of the same network, whose best setting counts, by the true error, and two flows. NCE corrects the
 mixture that Kelvin's run has fitted. `digits`, the tables and the tasks of wide.py read their files from the folder $KELVIN_DATA. Physical systems have
 score matching instead, and their own network, `formula`. No time includes importing
 PyTorch or exporting the network. With --binary-sets, a task may also be one of the twenty binary sets, whose density is unknown.
@@ -20,7 +20,7 @@ from benchmarks.learning.physics import Pairs, Particles, System
 from benchmarks.learning.tasks import NETWORKS, TUNING
 from benchmarks.program import built
 
-METHODS = ["PCD", "NCE", "flow"]
+METHODS = ["PCD", "NCE", "flow", "spline flow"]
 
 
 @torch.no_grad()

@@ -150,9 +150,10 @@ class Case:
             errors = {setting: self.task.error(train(self.network(), self.rows, seconds, *setting, **noise), self.rows, **noise) for setting in settings}
             setting, error = min(errors.items(), key=lambda result: result[1].nll)
             self.show(method, seconds=seconds, setting=setting, **error._asdict())
-        if self.task.states == "real" and "flow" in methods:
-            torch.manual_seed(self.seed)
-            self.show_density("flow", train_flow(self.rows, seconds), seconds=seconds)
+        for method in ("flow", "spline flow"):
+            if self.task.states == "real" and method in methods:
+                torch.manual_seed(self.seed)
+                self.show_density(method, train_flow(self.rows, seconds, has_splines=method == "spline flow"), seconds=seconds)
 
 
 def choose_proposal(evaluation: dict[str, Any], small: Mixture | None, large: Mixture | None) -> Mixture | None:

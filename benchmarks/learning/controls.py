@@ -125,14 +125,18 @@ def noise_contrastive(net: nn.Module, rows: torch.Tensor, seconds: float, rate: 
     return lambda x: net(x).flatten() - (mixture or noise).log_prob(x)
 
 
-def train_flow(rows: torch.Tensor, seconds: float, rate: float = 3e-3, checks: int = 10) -> Energy:
-    """Trains zuko's masked autoregressive flow on whitened rows, and keeps the weights that a twentieth of them prefers. Returns −log p."""
+def train_flow(rows: torch.Tensor, seconds: float, has_splines: bool = False, checks: int = 10) -> Energy:
+    """Trains zuko's masked autoregressive flow, or its neural spline flow, on whitened rows, and keeps the weights that a twentieth of them
+    prefers. Returns −log p."""
     import zuko
 
     mean = rows.mean(0)
     values, axes = torch.linalg.eigh(rows.double().T.cov())
     whitening = (axes * values**-0.5 @ axes.T).float()
-    flow = zuko.flows.MAF(len(mean), transforms=4, hidden_features=[max(128, 2 * len(mean))] * 2, activation=nn.SiLU)
+    if has_splines:
+        flow, rate = zuko.flows.NSF(len(mean), transforms=3, hidden_features=[64, 64]), 8e-3
+    else:
+        flow, rate = zuko.flows.MAF(len(mean), transforms=4, hidden_features=[max(128, 2 * len(mean))] * 2, activation=nn.SiLU), 3e-3
 
     def energy(x: torch.Tensor) -> torch.Tensor:
         return float(values.log().sum()) / 2 - flow().log_prob((x - mean) @ whitening)

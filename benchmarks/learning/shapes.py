@@ -253,6 +253,18 @@ def read_satellite(rng: Generator) -> list[np.ndarray]:
     return split_rows(rng.permutation(dequantise(np.load(find_file("30_satellite.npz"))["X"], 1, rng)))
 
 
+def read_cover(rng: Generator) -> list[np.ndarray]:
+    """Ten measures of 25,000 forest plots in ADBench's cover, dequantised and standardised. Three shades are curved functions of two others."""
+    x = dequantise(rng.permutation(np.load(find_file("10_cover.npz"))["X"])[:25_000], 1, rng)
+    return np.split((x - x[:15_000].mean(0)) / x[:15_000].std(0), [15_000])
+
+
+def read_pens(rng: Generator) -> list[np.ndarray]:
+    """The eight positions of a pen along each handwritten digit in ADBench's pendigits, dequantised."""
+    x = np.load(find_file("28_pendigits.npz"))["X"]
+    return split_rows(rng.permutation(dequantise(x, [np.median(np.diff(np.unique(column))) for column in x.T], rng)))
+
+
 def read_tumours(rng: Generator) -> list[np.ndarray]:
     """The 30 measurements of scikit-learn's 569 breast tumours, in their own units."""
     from sklearn.datasets import load_breast_cancer
@@ -303,6 +315,9 @@ TUNING: dict[str, Task] = {
     "cells": RealRows(read_cells, "silu"),
     "typos": RealRows(draw_typos, "silu"),
     "housing": RealRows(read_housing, "silu"),
+    "magic": RealRows(read_magic),
+    "thyroid": RealRows(read_thyroid, "silu"),
+    "cover": RealRows(read_cover, "silu"),
     "derived": Derived(read_diamonds, 7),
     "few4": Blobs(draw_means(3, 4), [0.5, 0.3, 0.2], [0.2, 0.35, 0.6], bend=1.5, rows=400),
     "few16": Blobs(draw_means(3, 16), [0.5, 0.3, 0.2], [0.2, 0.35, 0.6], bend=1.5, rows=1200),
@@ -311,8 +326,7 @@ TUNING: dict[str, Task] = {
 }
 # No default may be chosen on these.
 HELD_OUT: dict[str, Task] = {
-    "magic": RealRows(read_magic),
-    "thyroid": RealRows(read_thyroid, "silu"),
+    "pens": RealRows(read_pens, "silu"),
     "satellite": RealRows(read_satellite),
     "tumours": RealRows(read_tumours, "silu"),
     **{f"random{seed}": draw_task(seed) for seed in range(100, 110)},
