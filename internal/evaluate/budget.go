@@ -16,6 +16,9 @@ const (
 	freeProducts = 6e10
 	// Lengths below which the budget does not shorten an evaluation.
 	minBudgetScans, minBudgetMeasure = 10, 20
+	// patienceFromMixture is the multiple of evaluate.measure that Hamiltonian ladders from a mixture may make within the budget. Most need
+	// only one, but on a thin, curved sheet few proposals of the mixture are accepted.
+	patienceFromMixture = 40
 )
 
 // trainingGradients estimates the work of one group in a number of training steps. The gradient of a loss for the weights counts 1.5 for a
@@ -108,6 +111,10 @@ func (e Evaluator) withinBudget(ctx context.Context, steps int) (_ Evaluator, no
 	full := e.Config.Evaluate
 	if full.Budget == 0 || e.recipe().cost().fixed {
 		return e, "", nil
+	}
+	if lengths := e.Lengths(); lengths.Patience == 0 && !lengths.MeasureGiven && e.Config.Sampler.Kind == "hmc" && model.ReferenceMixture(e.Model) != nil {
+		lengths.Patience = patienceFromMixture
+		e = New(e.WithLengths(full, lengths))
 	}
 	slowdown := model.EstimateBlendSlowdown(e.Model)
 	allowed := full.Budget * e.trainingGradients(steps) / slowdown

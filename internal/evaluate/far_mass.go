@@ -31,14 +31,17 @@ const (
 	farStream                       = 47
 )
 
+// isSearchedForFarMass is false for a formula or a potential on a domain, whose symmetries put most of its mass far from all rows.
+func (e Evaluator) isSearchedForFarMass() bool {
+	spec := e.Spec()
+	hasWall := spec.Restricted != nil || e.Config.Model.Blend || (spec.Flat != nil || spec.Mixture != nil) && model.BoundsOf(e.Model) == nil
+	return hasWall && e.Kind() == model.Plain && !model.IsMolecule(e.Model) && e.Data.N() >= 2
+}
+
 // findsFarMass searches a plain energy for mass between the rows and the wall, and reports whether the samples lack that mass. Those of a
 // ladder then give the evaluation a finding, and change its verdict. Mass that they have is in log Z, and shows as a poor fit.
-//
-// A formula or a potential on a domain is not searched: its symmetries put most of its mass far from all rows.
 func (e Evaluator) findsFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, s *model.Samples) bool {
-	spec := e.Spec()
-	isSearched := spec.Restricted != nil || e.Config.Model.Blend || (spec.Flat != nil || spec.Mixture != nil) && model.BoundsOf(e.Model) == nil
-	if e.Kind() != model.Plain || model.IsMolecule(e.Model) || !isSearched || e.Data.N() < 2 {
+	if !e.isSearchedForFarMass() {
 		return false
 	}
 	var logZ float64
@@ -50,7 +53,7 @@ func (e Evaluator) findsFarMass(ctx context.Context, b *backend.Backend, w model
 		return false
 	}
 	reportActivity(ctx, "the search for mass far from the rows")
-	missed, err := e.findMissedMass(ctx, b, spec, w.Theta, backend.To64(s.X), logZ-model.LogZOffset(e.Model), 1)
+	missed, err := e.findMissedMass(ctx, b, e.Spec(), w.Theta, backend.To64(s.X), logZ-model.LogZOffset(e.Model), 1)
 	if err != nil && ctx.Err() == nil {
 		ev.Notes = append(ev.Notes, "no search for mass far from the rows: "+err.Error())
 	}

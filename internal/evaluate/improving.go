@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -113,6 +114,8 @@ func (e Evaluator) stillImproving(ev *Evaluation) (none advice.Finding) {
 	longer := advice.Set("train.steps", longerBy*ev.Step).OnlyIn(advice.Resume)
 	switch {
 	case ev.Step < e.Steps && ev.Kept != nil: // Early stopping has ended it, after a longer time without a gain.
+		return none
+	case ev.Step == e.Steps && experiment.FindSecondPhase(e.Config) > 0 && !e.Config.Train.AllSteps: // Validation has set its length.
 		return none
 	case ev.Step < e.Steps:
 		longer = advice.Set("resume", true)

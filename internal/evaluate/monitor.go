@@ -36,6 +36,7 @@ type Monitor struct {
 	source, encoded *model.Model
 	warned          bool     // a warning about overfitting was given
 	baseline        *float64 // see addBaseline; nil until it is measured
+	mixtureGap      *float64 // likewise, see addPhase
 }
 
 // Close releases the compiled programs.
@@ -135,7 +136,7 @@ func (m *Monitor) likelihood(ctx context.Context, e Evaluator, b *backend.Backen
 		return nil, err
 	}
 	values, err := e.recipe().monitor(ctx, m, b, w, l)
-	values = m.addBaseline(e, l, values)
+	values = m.addPhase(e, l.Step(), m.addBaseline(e, l, values))
 	if err != nil || !e.Config.Train.KeepLatest || e.Test.N() < 2 {
 		return values, err
 	}
@@ -177,12 +178,16 @@ func (m *Monitor) directOrByLadder(ctx context.Context, e Evaluator, b *backend.
 	if err != nil {
 		return nil, err
 	}
-	nll, _, err := e.nllWith(round.LogZ.Bridge, l)
+	logZ, err := m.addFarMass(ctx, e, b, w, round.LogZ.Bridge)
+	if err != nil {
+		return nil, err
+	}
+	nll, _, err := e.nllWith(logZ, l)
 	if err != nil {
 		return nil, err
 	}
 	ev.NLL, ev.NLLDoubt = &nll, round.LogZDoubt()
-	out := append(e.nllValues(ev), runlog.Value{Key: logZKey, Number: round.LogZ.Bridge}, runlog.Value{Key: logZRestartsKey, Number: float64(round.Restarts)})
+	out := append(e.nllValues(ev), runlog.Value{Key: logZKey, Number: logZ}, runlog.Value{Key: logZRestartsKey, Number: float64(round.Restarts)})
 	if stdErr := round.LogZ.BridgeErr; !math.IsNaN(stdErr) {
 		out = append(out, runlog.Value{Key: logZStdErrKey, Number: stdErr})
 	}

@@ -28,7 +28,7 @@ func TestMoreWeightsForTheSameRowsGetFewerSteps(t *testing.T) {
 		{"[48, 49]", 1900}, // 2,595
 		{"[256, 256]", 1000},
 	} {
-		cfg, err := ParseLocal("e.yaml", []byte(recipes["plain"]), []string{"data.table=false", "model.hidden=" + tc.hidden})
+		cfg, err := ParseLocal("e.yaml", []byte(recipes["plain"]), []string{"data.table=false", "model.hidden=" + tc.hidden, "optimizer.lr=0.01"}) // one phase
 		if err != nil {
 			t.Fatal(err)
 		}

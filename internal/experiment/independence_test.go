@@ -116,11 +116,12 @@ func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 			if base.alongCovariance() != (name == "photographs") || base.DetectedCategories() != (name == "words") {
 				t.Fatalf("the data do not select their recipe")
 			}
+			ofSecondPhase := pick(FindSecondPhase(base) > 0, []string{"optimizer.lr", "train.steps"}, nil)
 			for _, tc := range []struct {
 				key, value string
 				computed   []string
 			}{
-				{"train.steps", "1234", pick(base.onNoise(), phases, []string{"evaluate.every", "train.all_steps"})},
+				{"train.steps", "1234", pick(base.onNoise(), phases, append([]string{"evaluate.every", "train.all_steps"}, ofSecondPhase...))},
 				{"train.batch", "1024", pick(base.Train.KeepLatest, []string{"evaluate.ladders", "tempering.chains", "buffer.size"}, nil)},
 				{"train.cut_every", "3", nil},
 				{"train.log_every", "3", nil},
@@ -131,7 +132,7 @@ func TestAKeyChangesNoUnrelatedDefault(t *testing.T) {
 				{"tempering.scans", "3", scans},
 				{"tempering.split", "2", []string{"tempering.gradient_on"}},
 				{"buffer.size", "2048", append(scans, "optimizer.min_drift_ess", "optimizer.drift_horizon")},
-				{"optimizer.lr", "0.3", nil},
+				{"optimizer.lr", "0.3", ofSecondPhase},
 				{"optimizer.ema", "0.9", nil},
 				{"optimizer.clip_norm", "5", nil},
 				{"optimizer.weight_decay", "0.001", pick(value(base.Train.Whiten) || base.transport(), []string{"optimizer.kind", "optimizer.beta2"}, nil)},
@@ -206,7 +207,9 @@ func TestRestatingADefaultChangesNothing(t *testing.T) {
 					if !c.Train.AllSteps {
 						t.Errorf("a given length may end early")
 					}
-					changed = slices.DeleteFunc(changed, func(key string) bool { return key == "train.all_steps" })
+					changed = slices.DeleteFunc(changed, func(key string) bool {
+						return key == "train.all_steps" || key == "optimizer.lr" && FindSecondPhase(base) > 0 // It has one phase.
+					})
 				}
 				if key == "evaluate.scans" || key == "evaluate.measure" { // a length that was asked for is not cut to a budget
 					changed = slices.DeleteFunc(changed, func(key string) bool { return key == "evaluate.budget" })

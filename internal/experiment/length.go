@@ -117,12 +117,18 @@ func (c *Config) Continue(earlier *Config, step, steps int) {
 			c.dropUnlessStated("train.epochs")
 		}
 	}
-	isLonger := c.Train.Steps > earlier.Train.Steps || c.Train.Epochs > earlier.Train.Epochs
+	// The steps of a run with a second phase are only a limit, so any length that is given replaces them.
+	replacesLimit := FindSecondPhase(earlier) > 0 && (c.isStated("train.steps") && !earlier.Train.AllSteps || c.Train.Steps != earlier.Train.Steps)
+	hasMoreSteps := c.Train.Steps > earlier.Train.Steps || replacesLimit && c.Train.Steps > step
+	isLonger := hasMoreSteps || c.Train.Epochs > earlier.Train.Epochs || replacesLimit && c.Train.Epochs > 0
 	if isLonger && c.Train.Patience > 0 && !c.isStated("train.patience") && !c.isStated("train.all_steps") {
 		c.Train.AllSteps = true
 	}
 	c.Reopen(cmp.Or(earlier.knownSteps(), steps))
-	if c.Train.Steps > earlier.Train.Steps && c.CheckRecipe().IsPlain && step > 0 {
+	if replacesLimit && c.Train.Steps != step {
+		c.continuePhases(earlier, step)
+	}
+	if hasMoreSteps && c.CheckRecipe().IsPlain && step > 0 {
 		c.restartRate(step)
 	}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // This file is the recipe of a plain energy. It is the same for all losses of losses.go, for networks of PyTorch, JAX and Go, and for the
-// built-in networks and registered kinds. dense.go adds what dense networks get, and physical.go the chains of other energies on a domain.
+// built-in networks and registered kinds. dense.go and narrow.go add what dense networks get, and physical.go the chains of other energies.
 // internal/energy/DESIGN.md has the reasons, and benchmarks/learning measures the numbers.
 
 const (
@@ -102,6 +102,7 @@ func (c *Config) fillPlainModel() {
 		c.fillPhysical()
 		c.fillReference()
 		c.fillBlocksOfPotential()
+		c.fillTrajectories()
 		c.fillTargetAccept()
 	}
 	if c.lacksMixtureOfImages() {
@@ -303,6 +304,7 @@ func (c *Config) fillPlainTraining() {
 	}
 	if s := c.sizeOf(c.Data); s.rows >= minRowsToSpare && !c.facts.ownLoop {
 		c.fillValidation(s)
+		c.fillSecondPhase()
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/mixturefit"
+	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -96,6 +97,19 @@ func (st studentMixtures) hasLargeBaseline() bool {
 	}
 	_, _, _, isImage := m.Data.Image()
 	return m.fittedMixture() != nil || m.Config.CheckRecipe().Level >= experiment.RecipeAllowsMixture && !isImage && m.Data.Law == nil
+}
+
+// CompareMixtures returns by how many nats the large mixture makes each of some states [n·dim] more likely than the small one does, [n]; nil
+// if the model lacks one of them.
+func CompareMixtures(m *Model, states []float64) []float64 {
+	small := m.fittedMixture()
+	if small == nil || m.studentMixtures().largeMixture() == nil {
+		return nil
+	}
+	leads := EvaluateMixtureOfBlend(m, states)
+	floats.Sub(leads, normals.Prepare(small)(m.coordinates.Select(states)))
+	floats.AddConst(m.coordinates.LogVolume(), leads)
+	return leads
 }
 
 // FitBaseline returns the large mixture of the training rows without noise, normalised within the model's domain; nil if the model is not

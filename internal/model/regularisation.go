@@ -46,6 +46,7 @@ func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regulari
 		Rows:         func(n int) []float64 { return in.Select(subset.Representative(m.Data, n, m.Config.Seed)) },
 		Outliers:     func() [][]float64 { return FindOutliers(m, wall) },
 		Prior:        prior,
+		WeakFrom:     experiment.FindSecondPhase(m.Config),
 		SearchPoints: searchPoints,
 		Seed:         seed,
 	})

@@ -48,6 +48,8 @@ type earlyStop struct {
 
 	countsRefusals bool // all checks have [evaluate.CheckConvergedKey], so that a run of an earlier version keeps its length
 	refusals       int  // checks in a row whose weights were not kept
+
+	second secondPhase
 }
 
 // worthwhileGain is what a network must add to its mixture, in nats, for the training to wait for a lower learning rate.
@@ -59,6 +61,7 @@ func newEarlyStop(cfg *experiment.Config) earlyStop {
 		onNoise: cfg.Tempering.Path == tempering.PathNoise}
 	p.every = cfg.Evaluate.Every
 	p.allSteps = cfg.Train.AllSteps
+	p.second.from = experiment.FindSecondPhase(cfg)
 	if cfg.CheckRecipe().IsPlain {
 		p.skipsStart = len(cfg.Loss.Terms) > 0
 		p.onMixture = cfg.Model.Base == "mixture" && !p.skipsStart
@@ -116,9 +119,17 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		}
 		converged, isKnown := rec.Number(evaluate.CheckConvergedKey)
 		p.countsRefusals = isKnown && (p.countsRefusals || !p.found)
-		better = p.seeLatest(check{rec.Step, nll, stdErr, gap, sampleGap, batches, p.countsRefusals && converged == 0}, shown)
+		now := check{rec.Step, nll, stdErr, gap, sampleGap, batches, p.countsRefusals && converged == 0}
+		p.second.readGap(rec)
+		if ends, isSecond := rec.Number(evaluate.EndsPhaseKey); isSecond && p.found {
+			return p.seeSecondPhase(now, shown, ends == 1)
+		}
+		better = p.seeLatest(now, shown)
 		if p.refusals++; better {
-			p.refusals = 0
+			p.refusals, p.second.toBeat = 0, now
+		}
+		if p.second.isWanted { // A plateau may be the prior's.
+			p.without = 0
 		}
 		return better
 	}
@@ -167,7 +178,7 @@ func (p *earlyStop) nameFigure() string {
 
 // over reports whether it is time to stop.
 func (p *earlyStop) over() bool {
-	return p.patience > 0 && !p.allSteps && (p.without >= p.patience || p.isRefusing() || p.futile())
+	return p.patience > 0 && !p.allSteps && (p.without >= p.patience || p.isRefusing() || p.futile() || p.second.isSkippedAfter(p.recorded))
 }
 
 // isRefusing reports whether validation has stopped accepting weights. A network that overfits does not recover, so that takes less than

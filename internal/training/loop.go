@@ -165,6 +165,9 @@ func (l *Loop) Stopped() string {
 	if l.early.isRefusing() {
 		return messages.Stopped.With(fmt.Sprintf("%d checks in a row have refused their weights, so those of step %d are kept", l.early.refusals, l.early.step))
 	}
+	if l.early.second.isSkippedAfter(l.early.recorded) {
+		return messages.Stopped.With(l.early.second.explainSkip())
+	}
 	if l.early.without < l.early.patience {
 		return messages.Stopped.With(fmt.Sprintf("the network adds less than %g nats to the likelihood of held-out rows", promisingGain))
 	}

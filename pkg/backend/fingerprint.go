@@ -33,9 +33,9 @@ type Fingerprint struct {
 // The revisions of XLA on CUDA, of XLA on the CPU, and of kind go. TestRevisionsFollowDigests of internal/cli fails if the bits of a default
 // recipe change without a new one.
 const (
-	cudaRevision = 9
-	cpuRevision  = 9
-	goRevision   = 10
+	cudaRevision = 10
+	cpuRevision  = 10
+	goRevision   = 11
 )
 
 // cpuDevices is the option of XLA's CPU client that its number of threads depends on, in addition to NPROC.

@@ -46,6 +46,8 @@ var columnTable = append([]Column{
 
 	{Key: "test_nll_in_doubt", Title: "held-out NLL in doubt", Unit: "nats", Only: onlyDetail, About: "As `test_nll`, if log Z is not reliable enough to report it."},
 	{Key: "baseline_nll", Title: "held-out NLL of the baseline", Unit: "nats", Only: onlyDetail, About: "As `test_nll`, for the mixture that is the model's base or reference, or for independent sites."},
+	{Key: "mixture_gap", Title: "gap of the prior's mixture", Unit: "nats", Only: onlyDetail, About: "Lead of the large mixture over the small one on the validation rows, with 1 % winsorised at each end. Above 0.05, a dense network gets its second phase."},
+	{Key: "ends_phase", Title: "end of a phase", Only: onlyDetail, About: "Only in checks after the first phase of a dense network: 1 at the end of a phase, whose weights can be kept, and else 0."},
 	{Key: "failed_check", Title: "failed validation", Only: onlyDetail, About: "1 in place of the figures of a validation if one of them is not finite. Its weights are not kept."},
 	{Key: "validation_gap", Title: "validation gap", Unit: "nats", Only: onlyDetail, About: "As `generalisation_gap`, for the validation rows; only with `train.keep_latest`."},
 	{Key: "validation_batches", Title: "batches of the validation rows", Unit: "nats", By: "batch", Only: onlyDetail, About: "Mean energy of each batch of the validation rows less that of all, which gives their sampling error; only with `train.keep_latest`."},

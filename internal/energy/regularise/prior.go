@@ -13,6 +13,9 @@ import (
 //
 // where D is a constant in the second part. The logarithms make the pull strong where the mixture is nearly right, and weak where it is wrong.
 
+// weakFactor is that of the first part from [Config.WeakFrom] on. The second part stays, since it keeps minima from forming where no row is.
+const weakFactor = 0.05
+
 // minGap is added to D, so that the pull stays finite where the network equals the mixture.
 const minGap = 0.01
 
@@ -22,7 +25,7 @@ const differenceStep = 0.05
 // pullScores returns two terms for each anchor, whose gradient is that of the prior: the derivative of d for the parameters is that of the
 // energy's slope along the difference of the scores. Without a prior it returns each anchor once, without weight. probes begin with those of
 // the anchors.
-func (t *Terms) pullScores(chosen []anchor, probes []probe) (terms []term) {
+func (t *Terms) pullScores(step int, chosen []anchor, probes []probe) (terms []term) {
 	if t.Prior == 0 {
 		for _, a := range chosen {
 			terms = append(terms, term{x: a.x})
@@ -43,6 +46,8 @@ func (t *Terms) pullScores(chosen []anchor, probes []probe) (terms []term) {
 		perSquare := t.Prior / rowsPerStep / meanSquare // the derivative of the loss for this anchor's d
 		if i >= rowsPerStep {
 			perSquare = t.Prior / drawsPerStep / (meanSquare + float64(length*length))
+		} else if t.WeakFrom > 0 && step >= t.WeakFrom {
+			perSquare *= weakFactor
 		}
 		var pair [2]term
 		for k, sign := range []float64{1, -1} {

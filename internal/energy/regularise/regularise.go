@@ -45,6 +45,7 @@ type Config struct {
 	Outliers func() [][]float64
 
 	Prior        float64 // weight of the prior; 0 for none
+	WeakFrom     int     // the step from which the prior hardly pulls at the rows, and the optimizer needs more momentum; 0 for none
 	SearchPoints int     // that search for spurious minima; 0 for none. They need a Reference with defensive components
 	Seed         uint64
 }
@@ -152,7 +153,7 @@ func (t *Terms) Step(step int, state []float32, network Network) (Points, error)
 	if err != nil {
 		return Points{}, err
 	}
-	terms := t.pullScores(chosen, probes)
+	terms := t.pullScores(step, chosen, probes)
 	raised := t.raiseMinima(searchers, probes[len(chosen):], findUsualLogWeight(chosen[:rowsPerStep], probes))
 	t.writeSearchers(state, searchers)
 

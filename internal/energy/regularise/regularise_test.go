@@ -71,6 +71,23 @@ func TestThePriorPullsAPrecisionTowardsThatOfTheMixture(t *testing.T) {
 	}
 }
 
+func TestTheWeakPriorKeepsItsPullAtTheDraws(t *testing.T) {
+	c := newConfig()
+	c.Prior = 0.3
+	weak := c
+	weak.WeakFrom = 5
+	for step, ofRows := range map[int]float32{4: 1, 5: 0.05} {
+		want, _ := New(c).Step(step, nil, newNetwork(3, false))
+		for i := range 2 * rowsPerStep {
+			want.Weights[i] *= ofRows
+		}
+		got, err := New(weak).Step(step, nil, newNetwork(3, false))
+		if err != nil || !slices.Equal(got.X, want.X) || !floats.EqualApprox(backend.To64(got.Weights), backend.To64(want.Weights), 1e-6) {
+			t.Errorf("step %d: weights %v (%v), want %v", step, got.Weights, err, want.Weights)
+		}
+	}
+}
+
 func TestTheSearchRaisesOnlyTheValleyToAnOutlier(t *testing.T) {
 	c := newConfig()
 	c.SearchPoints = 16

@@ -93,7 +93,11 @@ func (d *Descent) weights(lr float64, step int) []programs.Input {
 		in = append(in, programs.State(momentName(i), &d.moments[i]))
 	}
 	in = append(in, d.preparedInputs()...)
-	return append(in, programs.Brought("hyper", d.Optimizer.hyper(lr, step), hyperSize))
+	hyper := d.Optimizer.hyper(lr, step)
+	if r := d.Regularisation; r != nil && r.WeakFrom > 0 {
+		hyper = append(hyper, float32(d.Optimizer.chooseMomentum(step >= r.WeakFrom)))
+	}
+	return append(in, programs.Brought("hyper", hyper, len(hyper)))
 }
 
 // Learn returns the program for optimizer step number step with the inputs of a batch. Its result has the scores of the step. If MaxKL is set,

@@ -24,8 +24,18 @@ func (c OptimizerConfig) Moments() int {
 // decouplesDecay reports whether the weight decay is separate from the gradient.
 func (c OptimizerConfig) decouplesDecay() bool { return c.Kind == "adamw" || c.Kind == "soap" }
 
-// hyperSize is the length of the vector that hyper returns and update reads.
+// hyperSize is the length of the vector that hyper returns and update reads. If the momentum changes in a training, it follows these.
 const hyperSize = 4
+
+// chooseMomentum returns β₁ of a step. Under a weak prior it is high, or the noise of the gradients would dig narrow wells. Before that a high
+// one would let valleys towards outliers grow faster than the search fills them.
+func (c OptimizerConfig) chooseMomentum(isPriorWeak bool) float64 {
+	const underWeakPrior = 0.95
+	if isPriorWeak {
+		return max(c.Beta1, underWeakPrior)
+	}
+	return c.Beta1
+}
 
 // hyper returns the values that change from step to step, computed on the host in float64: learning rate, Adam's two bias corrections,
 // decay of the averaged parameters. step is the number of earlier steps.
@@ -74,6 +84,9 @@ func (d *Descent) update(theta, grad *Node, state []*Node, hyper, bases, held *N
 	switch c.Moments() {
 	case 2:
 		m1 := Add(MulScalar(state[0], c.Beta1), MulScalar(grad, 1-c.Beta1))
+		if hyper.Shape().Size() > hyperSize {
+			m1 = Add(Mul(state[0], at(hyperSize)), Mul(grad, OneMinus(at(hyperSize))))
+		}
 		m2 := Add(MulScalar(state[1], c.Beta2), MulScalar(Square(grad), 1-c.Beta2))
 		state = []*Node{m1, m2}
 		step = Div(Mul(m1, at(1)), AddScalar(Sqrt(Mul(m2, at(2))), c.Epsilon))

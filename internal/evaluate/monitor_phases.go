@@ -1,0 +1,69 @@
+package evaluate
+
+import (
+	"context"
+	"math"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
+)
+
+// This file has what the checks of a training measure for its second phase, see [experiment.FindSecondPhase].
+
+// Keys in the checks of such a training.
+const (
+	// MixtureGapKey is that of the lead of the large mixture over the prior's on the validation rows, in nats.
+	MixtureGapKey = "mixture_gap"
+	// EndsPhaseKey is only in checks after the first phase: 1 at the end of a phase, and else 0.
+	EndsPhaseKey = "ends_phase"
+)
+
+func (e Evaluator) isInSecondPhase(step int) bool {
+	from := experiment.FindSecondPhase(e.Config)
+	return from > 0 && step > from
+}
+
+// addPhase adds these to the values of the check of a step. The gap is winsorised, since a Student mixture always leads at an outlier.
+func (m *Monitor) addPhase(e Evaluator, step int, values []runlog.Value) []runlog.Value {
+	if experiment.FindSecondPhase(e.Config) == 0 || !HasNLL(runlog.Record{Values: values}) {
+		return values
+	}
+	if e.isInSecondPhase(step) {
+		ends := runlog.Value{Key: EndsPhaseKey}
+		if experiment.EndsPhase(e.Config, step) {
+			ends.Number = 1
+		}
+		values = append(values, ends)
+	}
+	if m.mixtureGap == nil {
+		leads := model.CompareMixtures(e.Model, subset.Evenly(e.Test, e.Test.N()))
+		if len(leads) == 0 || !stats.AllFinite(leads) {
+			return values
+		}
+		gap, _ := weighted{values: leads, weights: e.Test.Weights}.winsorise().meanOverRows()
+		m.mixtureGap = &gap
+	}
+	return append(values, runlog.Value{Key: MixtureGapKey, Number: *m.mixtureGap})
+}
+
+// addFarMass returns the log Z of a check's ladder, with the mass that a search finds far from the rows if the check ends a second phase.
+// Its weights replace sound ones, so they must not win by mass that the ladder has missed.
+func (m *Monitor) addFarMass(ctx context.Context, e Evaluator, b *backend.Backend, w model.Snapshot, logZ float64) (float64, error) {
+	const maxShare = 1 - 1e-9 // A record has only finite numbers.
+	if !e.isInSecondPhase(w.Step) || !experiment.EndsPhase(e.Config, w.Step) || !e.isSearchedForFarMass() {
+		return logZ, nil
+	}
+	states, err := m.sampler.TargetChains()
+	if err != nil {
+		return 0, err
+	}
+	missed, err := e.findMissedMass(ctx, b, e.Spec(), w.Theta, backend.To64(states), logZ, 1)
+	if missed == nil {
+		return logZ, err
+	}
+	return logZ - math.Log1p(-min(missed.Expected, maxShare)), nil
+}
