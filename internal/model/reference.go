@@ -138,6 +138,7 @@ func (m *Model) searchMixture(d *datasets.Dataset, weights int) (*models.NormalM
 	rows, o := m.selectMixtureRows(d, min(max(minRows, rowsPerDim*rank), MaxFittedRows, max(1, subset.MaxBlock/rank)))
 	if m.molecule != nil {
 		rows, rank = m.moleculeFitter().convertFitted(rows), m.molecule.CountCoordinates()
+		o.Blocks = nil // Few blocks visit a rare state, so they would refuse it the component without which no chain gets there.
 	}
 	o.Components = limitComponents(weights, rank)
 	mixture, _, err := mixturefit.Fit(rows, rank, o)
