@@ -213,6 +213,9 @@ func (m *Monitor) measureLadder(ctx context.Context, e Evaluator, b *backend.Bac
 		return nil, err
 	}
 	adapting, scans, stop := e.checkLengths(e.Config.MeasuringChains())
+	if e.endsPhase(w.Step) {
+		scans *= longerAtEndOfPhase
+	}
 	if _, err := m.sampler.Round(ctx, engine.RoundOptions{Scans: adapting, Adapt: true}); err != nil {
 		return nil, err
 	}

@@ -22,6 +22,13 @@ const (
 	EndsPhaseKey = "ends_phase"
 )
 
+// longerAtEndOfPhase is the factor on the measured scans of the checks that choose between the phases.
+const longerAtEndOfPhase = 8
+
+func (e Evaluator) endsPhase(step int) bool {
+	return experiment.FindSecondPhase(e.Config) > 0 && experiment.EndsPhase(e.Config, step)
+}
+
 func (e Evaluator) isInSecondPhase(step int) bool {
 	from := experiment.FindSecondPhase(e.Config)
 	return from > 0 && step > from
@@ -34,7 +41,7 @@ func (m *Monitor) addPhase(e Evaluator, step int, values []runlog.Value) []runlo
 	}
 	if e.isInSecondPhase(step) {
 		ends := runlog.Value{Key: EndsPhaseKey}
-		if experiment.EndsPhase(e.Config, step) {
+		if e.endsPhase(step) {
 			ends.Number = 1
 		}
 		values = append(values, ends)
@@ -54,7 +61,7 @@ func (m *Monitor) addPhase(e Evaluator, step int, values []runlog.Value) []runlo
 // Its weights replace sound ones, so they must not win by mass that the ladder has missed.
 func (m *Monitor) addFarMass(ctx context.Context, e Evaluator, b *backend.Backend, w model.Snapshot, logZ float64) (float64, error) {
 	const maxShare = 1 - 1e-9 // A record has only finite numbers.
-	if !e.isInSecondPhase(w.Step) || !experiment.EndsPhase(e.Config, w.Step) || !e.isSearchedForFarMass() {
+	if !e.isInSecondPhase(w.Step) || !e.endsPhase(w.Step) || !e.isSearchedForFarMass() {
 		return logZ, nil
 	}
 	states, err := m.sampler.TargetChains()

@@ -45,12 +45,13 @@ func (p *earlyStop) seeSecondPhase(now check, shown float64, endsPhase bool) (ke
 	if now.isUnconverged { // Its log Z may lack the wells around the training rows.
 		loss += max(0, widened-harmlessGap)
 	}
-	if overfits := loss > max(math.Hypot(now.stdErr, before.stdErr), minChange) && widened > loss/2; overfits || p.hasHiddenWells(now) {
+	isWorse := loss > max(math.Hypot(now.stdErr, before.stdErr), minChange)
+	if isWorse && widened > loss/2 || p.hasHiddenWells(now) {
 		p.refusals++
 		return false
 	}
 	p.refusals = 0
-	if loss >= 0 || !endsPhase {
+	if isWorse || !endsPhase {
 		return false
 	}
 	p.second.toBeat, p.reference, p.step, p.shown = now, now, now.step, shown

@@ -23,7 +23,7 @@ func TestHeldOutRowsDecideTheSecondPhase(t *testing.T) {
 		{"but the steps are given", 0.01, true, gaining, curve{}, end, end},
 		{"it is wrong, and the phase gains", 0.3, false, gaining, curve{}, end, end},
 		{"a plateau before it ends nothing", 0.3, false, curve{5, 5, 5, 5, 5, 5, 5, 5, 4.9, 4.8}, curve{}, end, end},
-		{"only its end counts", 0.3, false, curve{9, 6, 5.2, 5, 4.5, 4.5, 4.5, 4.5, 4.5, 5.01}, curve{}, first, end},
+		{"only its end counts", 0.3, false, curve{9, 6, 5.2, 5, 4.5, 4.5, 4.5, 4.5, 4.5, 5.1}, curve{}, first, end},
 		{"mass far from the rows", 0.3, false, curve{9, 6, 5.2, 5, 4.9, 4.8, 4.7, 4.6, 4.5, 25}, curve{}, first, end},
 		{"it overfits", 0.3, false, curve{9, 6, 5.2, 5, 5.01, 5.2, 5.4, 5.6, 4, 4}, curve{4: 0.1, 0.4, 0.8, 1.2}, first, 7},
 	} {
