@@ -175,7 +175,7 @@ func (j *jsonRecords) open(f io.ReadSeeker) error {
 	return err
 }
 
-// isOneList reports whether the text is a single list, not one list on each line.
+// isOneList reports whether the text is a single list of records, not one list on each line. A single list of values is a record.
 func (j *jsonRecords) isOneList(f io.ReadSeeker) (bool, error) {
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
 		return false, err
@@ -185,11 +185,12 @@ func (j *jsonRecords) isOneList(f io.ReadSeeker) (bool, error) {
 		return false, err
 	}
 	b := bufio.NewReader(text)
-	depth, quoted, escaped, begun := 0, false, false, false
+	depth, quoted, escaped := 0, false, false
+	var begun, hasRecords, hasValues bool
 	for {
 		c, err := b.ReadByte()
 		if err == io.EOF {
-			return begun, nil
+			return hasRecords || begun && !hasValues, nil
 		}
 		if err != nil {
 			return false, err
@@ -203,11 +204,13 @@ func (j *jsonRecords) isOneList(f io.ReadSeeker) (bool, error) {
 		case depth == 0 && (begun || c != '['):
 			return false, nil // another value follows, or there is no list
 		case c == '"':
-			quoted = true
+			quoted, hasValues = true, true
 		case c == '[' || c == '{':
-			depth, begun = depth+1, true
+			depth, begun, hasRecords = depth+1, true, depth > 0
 		case c == ']' || c == '}':
 			depth--
+		default:
+			hasValues = true
 		}
 	}
 }

@@ -51,3 +51,20 @@ func TestJSONLinesTakeMemoryInProportionToTheirSize(t *testing.T) {
 		}
 	}
 }
+
+func TestASingleListOfValuesIsOneRecord(t *testing.T) {
+	for text, want := range map[string][]float64{"[1, 2]\n": {1, 2}, "[[1, 2]]\n": {1, 2}, "[]\n": nil} {
+		path := filepath.Join(t.TempDir(), "rows.jsonl")
+		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		d, _, err := Load(Config{Dataset: "jsonl", Path: path, TestFraction: new(0.0)}, 1, "")
+		if want == nil {
+			if err == nil || !strings.Contains(err.Error(), "no r") {
+				t.Errorf("%q: %v, want an error that it has no rows", text, err)
+			}
+		} else if err != nil || d.N() != 1 || !slices.Equal(d.Rows, want) {
+			t.Errorf("%q: %v (%v), want the one row %v", text, d, err, want)
+		}
+	}
+}
