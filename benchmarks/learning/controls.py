@@ -134,9 +134,9 @@ def train_flow(rows: torch.Tensor, seconds: float, has_splines: bool = False, ch
     values, axes = torch.linalg.eigh(rows.double().T.cov())
     whitening = (axes * values**-0.5 @ axes.T).float()
     if has_splines:
-        flow, rate = zuko.flows.NSF(len(mean), transforms=3, hidden_features=[64, 64]), 8e-3
+        flow, rate, decay = zuko.flows.NSF(len(mean), transforms=3, hidden_features=[64, 64]), 8e-3, 0.0
     else:
-        flow, rate = zuko.flows.MAF(len(mean), transforms=4, hidden_features=[max(128, 2 * len(mean))] * 2, activation=nn.SiLU), 3e-3
+        flow, rate, decay = zuko.flows.MAF(len(mean), transforms=4, hidden_features=[max(128, 2 * len(mean))] * 2, activation=nn.SiLU), 3e-3, 0.2
 
     def energy(x: torch.Tensor) -> torch.Tensor:
         return float(values.log().sum()) / 2 - flow().log_prob((x - mean) @ whitening)
@@ -145,7 +145,7 @@ def train_flow(rows: torch.Tensor, seconds: float, has_splines: bool = False, ch
         return float(energy(validation).detach().mean()), copy.deepcopy(flow.state_dict())
 
     validation, training = rows.tensor_split([len(rows) // 20])
-    optimizer = torch.optim.AdamW(flow.parameters(), rate, weight_decay=0.2)
+    optimizer = torch.optim.AdamW(flow.parameters(), rate, weight_decay=decay)
     seen = [validate()]
     for left in shares_left(seconds):
         minimise(optimizer, energy(batch_of(training, 2 * BATCH)).mean(), left)

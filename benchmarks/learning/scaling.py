@@ -102,6 +102,7 @@ def measure_point(program: pathlib.Path, folder: pathlib.Path, point: Point, res
             train_weights([program, "train", file, *(f"--set={setting}" for setting in [length, *settings])], run)
         seconds = processor_time() - before
         records = [json.loads(line) for line in (run / "metrics.jsonl").read_text().splitlines()]
+        (run / "run.json").unlink()  # It does not know yet that the training has ended, so its weights would count as outdated.
         error = TASKS[point.task].error(kelvin_model.energy(build_network(*point[:3]), str(run)), write_rows(folder, point.task))
     figures = {"kl": error.kl, "far_share": error.far_share, "processor_seconds": seconds, "training_seconds": records[-1]["seconds"]}
     figures |= {"last_step": records[-1]["step"], "rate": max(record.get("learning_rate", 0) for record in records)}
