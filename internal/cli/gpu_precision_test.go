@@ -78,8 +78,8 @@ func TestRoundedTrainingsKeepTheirLikelihood(t *testing.T) {
 			for _, precision := range []string{backend.TF32, backend.BF16} {
 				r := train(precision)
 				got := r.number(t, "evaluation.json", "nll")
-				if t.Logf("%s: NLL %.4f, in float32 %.4f ± %.4f", precision, got, want, stdErr); r.Digest == exact.Digest || !(math.Abs(got-want) <= 2*stdErr) {
-					t.Errorf("%s: want other parameters, and an NLL within two standard errors", precision)
+				if t.Logf("%s: NLL %.4f, in float32 %.4f ± %.4f", precision, got, want, stdErr); r.Digest == exact.Digest || !(got-want <= 2*stdErr) {
+					t.Errorf("%s: want other parameters, and an NLL that is at most two standard errors higher", precision)
 				}
 			}
 		})

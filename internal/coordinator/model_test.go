@@ -156,7 +156,8 @@ func (c *course) attempt() (digest string, again bool, err error) {
 		}
 		digest, leads, err = c.lead(newFleet(c.withSettings(cfg), store, c.net, c.net.now))
 	}
-	if err != nil && len(c.net.alive()) == 0 { // as after a restart: people start replicas again
+	// As after a restart, people start replicas again. One whose lease had ended may be back by the time that the Fleet has given up.
+	if err != nil && (len(c.net.alive()) == 0 || strings.Contains(err.Error(), "no replica is left")) {
 		return "", true, nil
 	}
 	return digest, false, err

@@ -205,13 +205,13 @@ func TestEveryRouteTrainsTheSameNetworkAlike(t *testing.T) {
 			}
 			return energies
 		}
-		base := map[int]string{200: "student", 700: "flat"}[n]
+		base, chainSteps := map[int]string{200: "student", 700: "flat"}[n], map[int]string{200: "5", 700: "1"}[n]
 		want := train(nil, "model.hidden=[24]")
 		for route, got := range map[string][]float64{
 			"a Go network":      train(network),
 			"a stated base":     train(network, "model.base="+base),
 			"a registered kind": train(nil, "model.kind=small_mlp"),
-			"stated defaults":   train(nil, "model.hidden=[24]", "sampler.steps=5", "train.whiten=true"),
+			"stated defaults":   train(nil, "model.hidden=[24]", "sampler.steps="+chainSteps, "train.whiten=true"),
 		} {
 			if !floats.EqualApprox(got, want, 1e-3) {
 				t.Errorf("%d rows, %s: energies %.4f, want %.4f", n, route, got[:3], want[:3])

@@ -12,7 +12,7 @@ import (
 func TestSyncGroupsHaveOneDigestOnAnyReplicasAndAfterAResume(t *testing.T) {
 	testlength.Heavy(t)
 	rows, _ := newCoordinates(4, 1, 0).drawRows(800, 1)
-	lagging := []string{"tempering.split=2", "optimizer.lr=0.1", "optimizer.min_drift_ess=0.9999", "evaluate.every=10"}
+	lagging := []string{"tempering.split=2", "optimizer.lr=0.1", "sampler.kind=mala", "optimizer.min_drift_ess=0.9999", "evaluate.every=10"}
 	for name, sets := range map[string][]string{
 		"extra scans":             lagging,
 		"extra scans in bfloat16": slices.Concat(lagging, []string{"averaging.format=bf16"}),
