@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"strings"
 	"syscall"
@@ -83,24 +85,29 @@ func TestAFaultOfAnyCallNamesItselfAndLeavesNoWrongData(t *testing.T) {
 	}
 }
 
-// Too many open files say nothing of the disk: the put fails, and the next one may succeed.
-func TestTooManyOpenFilesAreNoBrokenDisk(t *testing.T) {
+// What cannot be opened has lost no write: the put fails, and the next one may succeed. Too many open files say nothing of the disk.
+func TestAFailedOpenIsNoBrokenDisk(t *testing.T) {
 	data := someBytes(1, 100)
-	for _, op := range []string{"syncdir", "create"} {
-		m := newMemFS()
-		s := openStore(t, Config{FS: m})
-		m.setFault(func(_ int, called, _ string) error {
-			if called == op {
-				return syscall.EMFILE
+	for cause, isFault := range map[error]bool{syscall.EMFILE: false, syscall.ENOENT: true, syscall.EACCES: true} {
+		for _, call := range []struct{ op, path string }{{"syncdir", "/blobs"}, {"syncdir", "/blobs/"}, {"create", "/blobs/"}} {
+			m := newMemFS()
+			s := openStore(t, Config{FS: m})
+			m.setFault(func(_ int, op, path string) error {
+				if op == call.op && strings.HasPrefix(path, call.path) {
+					return &fs.PathError{Op: "open", Path: path, Err: cause}
+				}
+				return nil
+			})
+			err := s.Put(t.Context(), digestOf(data), int64(len(data)), bytes.NewReader(data))
+			if !errors.Is(err, cause) || IsDiskFault(err) != isFault || s.Err() != nil || len(m.paths()) > 0 {
+				t.Errorf("%v, %v: %v, the store has %v and %q; want the cause, and nothing left", call, cause, err, s.Err(), m.paths())
 			}
-			return nil
-		})
-		err := s.Put(t.Context(), digestOf(data), int64(len(data)), bytes.NewReader(data))
-		if !errors.Is(err, syscall.EMFILE) || errors.Is(err, errBroken) || s.Err() != nil || len(m.paths()) > 0 {
-			t.Errorf("%s: %v, the store has %v and %q; want the cause, and nothing left", op, err, s.Err(), m.paths())
+			m.setFault(nil)
+			putBytes(t, s, data)
 		}
-		m.setFault(nil)
-		putBytes(t, s, data)
+	}
+	if err := (System{}).SyncDir(filepath.Join(t.TempDir(), "away")); !failedToOpen(err) {
+		t.Errorf("the sync of a missing folder: %v, want a failure to open it", err)
 	}
 }
 

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // Blobs are written in small pieces, so that a sync of the log on the same disk never takes long.
@@ -310,7 +309,7 @@ func (in *ingest) publish() error {
 	}
 	in.path = ""
 	if err := s.fs.SyncDir(filepath.Dir(final)); err != nil {
-		if files.Crowded(err) && !s.Has(in.digest) { // else another put of the same content was faster
+		if failedToOpen(err) && !s.Has(in.digest) { // else another put of the same content was faster
 			_ = s.fs.Remove(final) // if this fails, the next Open finds the file, and GC removes it
 		}
 		return s.fail("sync of "+filepath.Dir(final), err)

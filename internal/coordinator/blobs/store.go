@@ -17,7 +17,6 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // Limit is the largest size of a blob in bytes, unless the configuration sets a smaller one.
@@ -449,10 +448,11 @@ func (s *Store) Err() error {
 	return s.failure
 }
 
-// fail closes Broken, unless a folder could only not be opened because too many files are open: then the disk itself has not failed.
+// fail handles the error of a sync. It closes Broken, since the system may have dropped what it could not write, so that a later sync
+// proves nothing. If the folder could not be opened, no sync has begun, and that is an ordinary fault.
 func (s *Store) fail(what string, err error) error {
-	if files.Crowded(err) {
-		return fmt.Errorf("%s: %w", what, err)
+	if failedToOpen(err) {
+		return s.noteFailure(err, 0)
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -461,4 +461,10 @@ func (s *Store) fail(what string, err error) error {
 		close(s.broken)
 	}
 	return s.failure
+}
+
+// failedToOpen reports whether an error is that of opening a file or a folder.
+func failedToOpen(err error) bool {
+	failure, is := errors.AsType[*fs.PathError](err)
+	return is && failure.Op == "open"
 }
