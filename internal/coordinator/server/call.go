@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/coordinator/blobs"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -73,7 +74,11 @@ func (c *call) do() (any, error) {
 		}
 	}
 	c.traded()
-	return c.route.do(c)
+	out, err := c.route.do(c)
+	if blobs.IsDiskFault(err) && c.r.Method == http.MethodGet && !c.node.Leads() { // it lacks a blob, and cannot store a copy
+		return c.passOn()
+	}
+	return out, err
 }
 
 // passOn forwards the request to the leader. A request is forwarded only once.

@@ -3,17 +3,21 @@ package server
 import (
 	"bytes"
 	"context"
+	"crypto/sha256"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
+	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -208,6 +212,24 @@ func TestThreeCoordinators(t *testing.T) {
 }
 
 // TestNoLeader: requests that need a leader fail with an explanation, and the others work.
+func TestAFollowerThatCannotStoreLetsTheLeaderSendBlobs(t *testing.T) {
+	t.Parallel()
+	all, first := startThree(t)
+	leader, follower := all[first], all[(first+1)%3]
+	client := follower.client(t, leader.firstToken(t))
+	follower.until(t, func(st *ledger.State) bool { return len(st.Tokens()) > 0 })
+	// A file in the place of the blob's folder lets every copy fail.
+	const data = "weights"
+	if err := os.WriteFile(filepath.Dir(follower.node.Blobs().Path(sha256.Sum256([]byte(data)))), nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	digest := leader.put(t, data)
+	var got bytes.Buffer
+	if _, err := client.Blob(t.Context(), digest.String(), &got); err != nil || got.String() != data || follower.node.Blobs().Has(digest) {
+		t.Errorf("%q (%v), want %q from the leader", got.String(), err, data)
+	}
+}
+
 func TestNoLeader(t *testing.T) {
 	t.Parallel()
 	c := start(t, func(cfg *consensus.Config) {

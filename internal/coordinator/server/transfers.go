@@ -42,6 +42,9 @@ func (c *call) getBlob() (any, error) {
 	if c.r.Method == http.MethodHead && !c.node.Blobs().Has(digest) {
 		return nil, api.Errorf(api.NotFound, "no blob %s here", digest)
 	}
+	if c.node.Blobs().Hangs() && !c.node.Leads() {
+		return c.passOn()
+	}
 	content, _, err := c.node.OpenBlob(c.r.Context(), digest)
 	if err != nil {
 		return nil, err
