@@ -78,7 +78,7 @@ func (n *Node) watchFitness() {
 		if expires := n.expires(); ending(expires) {
 			why = fmt.Sprintf("the certificate of the leader ends at %s: `coordinator certs renew %s` makes a new one", expires.Format(time.RFC3339), n.cfg.Name)
 		}
-		if why == "" || !n.Leads() {
+		if why == "" || !n.Leads() || n.expectsRoom() {
 			stuck = ""
 			continue
 		}
@@ -89,6 +89,27 @@ func (n *Node) watchFitness() {
 			stuck = why
 		}
 	}
+}
+
+// expectsRoom reports whether this node is a new leader that only lacks the room of the blobs that it keeps for the readers of the last
+// one. A successor would keep them as long again, and then hand the leadership back.
+func (n *Node) expectsRoom() bool {
+	n.mu.Lock()
+	term := n.term
+	n.mu.Unlock()
+	if term == nil || !errors.Is(n.DiskFault(), blobs.ErrFull) {
+		return false
+	}
+	if collecting := time.Since(term.collects); collecting > 0 {
+		return collecting < 2*collectEvery+probeEvery // Two collections remove a blob, and the next probe finds its room.
+	}
+	named, _ := n.listNamedBlobs()
+	room, wanted := n.blobs.Room()
+	room += int64(n.blobs.Stats().Bytes)
+	for _, size := range named {
+		room -= int64(size)
+	}
+	return wanted > 0 && room > wanted
 }
 
 // muteWhileLogHangs lets the others elect a leader. Raft cannot transfer the leadership while it waits for the log, and its heartbeats would

@@ -127,6 +127,39 @@ func TestALeaderThatCannotStoreHandsOverAndRecovers(t *testing.T) {
 	}
 }
 
+func TestANewLeaderStaysUntilItMayRemoveReplacedCheckpoints(t *testing.T) {
+	for _, tc := range []struct {
+		name  string
+		bytes int
+		stays bool
+	}{{"they make enough room", 3000, true}, {"they would not", 30_000, false}} {
+		t.Run(tc.name, func(t *testing.T) {
+			simulate(t, func(t *testing.T) {
+				c := three(t)
+				exp := c.begin("x")
+				c.checkpoints(exp, 0, 0)
+				if err := c.leader().stepDown(); err != nil {
+					t.Fatal(err)
+				}
+				n := c.leader()
+				c.checkpoints(exp, 1, 8)
+				diskOf(n).used.Store(testDiskRoom - 500)
+				if _, err := n.PutBlobs(within(t), randomBytes(tc.bytes)); !errors.Is(err, blobs.ErrFull) {
+					t.Errorf("put: %v, want an ErrFull", err)
+				}
+				time.Sleep(readersReturn / 2)
+				if n.Leads() != tc.stays {
+					t.Errorf("it leads: %t, want %t", n.Leads(), tc.stays)
+				}
+				time.Sleep(readersReturn)
+				if n.Leads() {
+					t.Error("it still leads, though its disk has remained full")
+				}
+			})
+		})
+	}
+}
+
 // On the real clock, since a simulated one stands still while something waits for the lock of the log.
 func TestALeaderWhoseLogHangsIsReplaced(t *testing.T) {
 	t.Parallel()
