@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -14,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/replica"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testports"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -97,7 +97,7 @@ func TestTokenComesFromFileOrEnvironment(t *testing.T) {
 // A replica for one experiment ends with the exit code for its phase, and until then reports what it waits for.
 func TestReplicaAsksCoordinatorsForWork(t *testing.T) {
 	t.Setenv(api.TokenVariable, "secret")
-	health := freeAddress(t)
+	health := testports.MustFind(t)
 	for _, want := range []int{0, 42, 143} {
 		var asked atomic.Int32
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -129,15 +129,6 @@ func TestReplicaAsksCoordinatorsForWork(t *testing.T) {
 			t.Errorf("exit code %d, want %d", code, want)
 		}
 	}
-}
-
-func freeAddress(t *testing.T) string {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer listener.Close()
-	return listener.Addr().String()
 }
 
 // A replica for one experiment tells the coordinators why it ends, whether it got its work or not. It takes its name from the launcher.

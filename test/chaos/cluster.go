@@ -8,8 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"math/rand/v2"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -21,6 +19,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/support/certs"
 	"github.com/kelvin-ebm/kelvin/internal/support/owner"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testports"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -252,7 +251,7 @@ type address struct{ listen, dial string }
 
 func (c *Cluster) ports(name string) (p ports, err error) {
 	for _, a := range []*address{&p.api, &p.nats, &p.routes, &p.peer} {
-		if a.listen, err = freePort(); err != nil {
+		if a.listen, err = testports.Find(); err != nil {
 			return p, err
 		}
 		if a.dial, err = c.Network.Listen(name, a.listen); err != nil {
@@ -260,26 +259,6 @@ func (c *Cluster) ports(name string) (p ports, err error) {
 		}
 	}
 	return p, nil
-}
-
-// assigned has the ports that freePort has returned: their processes may not have started yet.
-var assigned sync.Map
-
-// freePort returns an address that is free now, that no other process of this test has, and that the system does not assign by itself, so
-// that it is still free when a killed process starts again.
-func freePort() (string, error) {
-	for range 100 {
-		port := 20000 + rand.IntN(12000)
-		if _, before := assigned.LoadOrStore(port, true); before {
-			continue
-		}
-		l, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
-		if err != nil {
-			continue
-		}
-		return l.Addr().String(), l.Close()
-	}
-	return "", errors.New("chaos: no free port from 20000 to 32000")
 }
 
 // serve returns the command line of a coordinator.

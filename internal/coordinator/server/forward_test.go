@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -18,6 +17,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testports"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -30,19 +30,7 @@ func startThree(t *testing.T) (all []*tested, leader int) {
 // startThreeWith is startThree with other options of their servers too.
 func startThreeWith(t *testing.T, set func(*Options)) (all []*tested, leader int) {
 	t.Helper()
-	var peers []string
-	var held []net.Listener // all at once, so that the ports differ
-	for range 3 {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		held = append(held, l)
-		peers = append(peers, l.Addr().String())
-	}
-	for _, l := range held {
-		l.Close()
-	}
+	peers := []string{testports.MustFind(t), testports.MustFind(t), testports.MustFind(t)}
 	for i, peer := range peers {
 		all = append(all, startWith(t, func(cfg *consensus.Config) {
 			cfg.Name = string(rune('a' + i))

@@ -26,6 +26,7 @@ import (
 	"github.com/nats-io/nkeys"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/certs"
+	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testports"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testwait"
 )
 
@@ -242,23 +243,12 @@ func (s *Server) Routes() string {
 // Peers is the number of other servers of the cluster that the server has a route to.
 func (s *Server) Peers() int { return s.nats.NumRemotes() }
 
-// freeAddress is a loopback address without a listener.
-func freeAddress(t *testing.T) string {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	return l.Addr().String()
-}
-
 // startCluster starts n servers that all have the same list of routes, and waits until each has reached all others.
 func startCluster(t *testing.T, n int, o ServerOptions, c Cluster) []*Server {
 	t.Helper()
 	c.Name = "test"
 	for range n {
-		c.Routes = append(c.Routes, freeAddress(t))
+		c.Routes = append(c.Routes, testports.MustFind(t))
 	}
 	servers := make([]*Server, n)
 	for i := range servers {
@@ -371,7 +361,7 @@ func users1(user, secret string) (uint64, bool) { return experiment, user == "u"
 
 // TestServersComeBack: after a restart, the others find a server again at its old address.
 func TestServersComeBack(t *testing.T) {
-	a, b := freeAddress(t), freeAddress(t)
+	a, b := testports.MustFind(t), testports.MustFind(t)
 	start := func(name, listen string) *Server {
 		s, err := StartServer(t.Context(), ServerOptions{Name: name, Listen: "127.0.0.1:0", Cluster: &Cluster{Name: "test", Listen: listen, Routes: []string{a, b}}})
 		if err != nil {
