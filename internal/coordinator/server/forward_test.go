@@ -199,7 +199,6 @@ func TestThreeCoordinators(t *testing.T) {
 	})
 }
 
-// TestNoLeader: requests that need a leader fail with an explanation, and the others work.
 func TestAFollowerThatCannotStoreLetsTheLeaderSendBlobs(t *testing.T) {
 	t.Parallel()
 	all, first := startThree(t)
@@ -218,6 +217,7 @@ func TestAFollowerThatCannotStoreLetsTheLeaderSendBlobs(t *testing.T) {
 	}
 }
 
+// TestNoLeader: requests that need a leader fail with an explanation, and the others work.
 func TestNoLeader(t *testing.T) {
 	t.Parallel()
 	c := start(t, func(cfg *consensus.Config) {
