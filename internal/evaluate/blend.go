@@ -10,6 +10,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -18,7 +19,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// This file reports the blend of network and mixture, and makes it the model under model.blend. blend_choice.go chooses its β.
+// This file reports the blend of network and mixture, and makes it the model under model.blend. blend_choice.go chooses its β, and blend_shares.go its factors.
 
 // codeBlendLeads is the finding that the blend is recommended.
 const codeBlendLeads = "blend_leads"
@@ -27,6 +28,8 @@ const codeBlendLeads = "blend_leads"
 type Blend struct {
 	Beta  float64 `json:"beta"`   // from 0, the mixture, to 1, the network
 	InUse bool    `json:"in_use"` // model.blend is set, so all metrics of the evaluation are those of the blend
+	// LogFactors are added to the log weights of the components of q, so that each keeps its share in the blend, [K]; nil for none.
+	LogFactors []float32 `json:"log_factors,omitempty"`
 
 	NLL          *float64 `json:"nll"`                 // of the test rows, scaled like [Evaluation.NLL]; nil without test rows
 	NLLDataUnits *float64 `json:"nll_data_units"`      // the same in the units of the data
@@ -43,6 +46,18 @@ type Blend struct {
 	Recommended bool `json:"recommended"`
 
 	stateLogZ, logZError float64 // over the scaled rows; not stored
+}
+
+func (b *Blend) blending() flat.Blending {
+	return flat.Blending{Beta: b.Beta, LogFactors: b.LogFactors}
+}
+
+// WithBlend returns a copy of the model that knows the blend of its weights, see [model.WithBlending]; an error if that is of another mixture.
+func WithBlend(m *model.Model, known *Blend) (*model.Model, error) {
+	if err := model.CheckBlending(m, known.blending()); err != nil {
+		return nil, err
+	}
+	return model.WithBlending(m, known.blending()), nil
 }
 
 // IsOfBlend reports whether an evaluation is that of a blend, and not of a network alone.
@@ -67,7 +82,7 @@ func FollowEvaluation(o model.DrawOptions, ev *Evaluation) model.DrawOptions {
 // weights from an evaluation, or nil. If neither it nor the model has β, the held-out rows choose it, and found is the result; otherwise
 // found is known.
 func UseBlend(ctx context.Context, b *backend.Backend, m *model.Model, l engine.Learner, known *Blend) (_ *model.Model, _ engine.Learner, found *Blend, err error) {
-	if m.Config.Model.Blend && model.BetaOf(m) == nil {
+	if m.Config.Model.Blend && model.BlendingOf(m) == nil {
 		if known == nil {
 			withRows, err := model.WithRows(m)
 			if err != nil {
@@ -77,15 +92,18 @@ func UseBlend(ctx context.Context, b *backend.Backend, m *model.Model, l engine.
 				return nil, nil, nil, advice.Keyf(model.BlendKey, "true, and no β can be chosen: %w", err)
 			}
 		}
-		m = model.WithBeta(m, known.Beta)
+		if m, err = WithBlend(m, known); err != nil {
+			return nil, nil, nil, err
+		}
 	}
 	return m, model.LearnerFor(m, l), known, nil
 }
 
 // describeBlendInUse repeats the likelihood of a model that is a blend in [Evaluation.Blend].
 func (e Evaluator) describeBlendInUse(ev *Evaluation) {
-	if beta := model.BetaOf(e.Model); beta != nil {
-		ev.Blend = &Blend{Beta: *beta, InUse: true, NLL: ev.NLL, NLLDataUnits: ev.NLLDataUnits, NLLError: ev.NLLError, LogZ: ev.LogZ, Doubt: ev.NLLDoubt}
+	if blending := model.BlendingOf(e.Model); blending != nil {
+		ev.Blend = &Blend{Beta: blending.Beta, LogFactors: blending.LogFactors, InUse: true,
+			NLL: ev.NLL, NLLDataUnits: ev.NLLDataUnits, NLLError: ev.NLLError, LogZ: ev.LogZ, Doubt: ev.NLLDoubt}
 	}
 }
 
@@ -104,7 +122,7 @@ func (e Evaluator) compareBlend(ctx context.Context, b *backend.Backend, ev *Eva
 		return err
 	}
 	if blend.Doubt != "" {
-		byLadder, err := e.reweighSamples(ev, l, blend.Beta)
+		byLadder, err := e.reweighSamples(ev, l, blend.blending())
 		if err != nil {
 			return err
 		}
@@ -114,7 +132,7 @@ func (e Evaluator) compareBlend(ctx context.Context, b *backend.Backend, ev *Eva
 	if err != nil {
 		return err
 	}
-	nlls, err := e.rowEnergies(model.BlendLearner(e.Model, l, blend.Beta), e.Test, e.Test.N())
+	nlls, err := e.rowEnergies(model.BlendLearner(e.Model, l, blend.blending()), e.Test, e.Test.N())
 	if err != nil {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -33,6 +34,7 @@ const (
 // blendSample has draws that measure blends by importance sampling.
 type blendSample struct {
 	x       []float32 // [n·dim]
+	logQ    []float64 // [n]
 	v       []float64 // V, [n]
 	logBase []float64 // log q minus the normalised log density of the draws, [n]
 	stdErr  float64   // of that normalisation
@@ -65,11 +67,11 @@ func (s *blendSample) describe(beta float64) *Blend {
 	return blend
 }
 
-// reportBlend is describe with the log Z that users get. The checks of a training need only differences, which a heavy tail hardly changes.
-func (e Evaluator) reportBlend(s *blendSample, beta float64) *Blend {
-	blend := s.describe(beta)
-	blend.LogZ = new(blend.stateLogZ + model.LogZOffset(e.Model))
-	if blend.Doubt == "" && importance.HasHeavyTail(s.logWeights(beta)) {
+// reportBlend is describe with the log Z that users get, for draws that [Evaluator.applyFactors] has given the factors. The checks of a training need only differences, which a heavy tail hardly changes.
+func (e Evaluator) reportBlend(s *blendSample, blending flat.Blending) *Blend {
+	blend := s.describe(blending.Beta)
+	blend.LogFactors, blend.LogZ = blending.LogFactors, new(blend.stateLogZ+model.LogZOffset(e.Model))
+	if blend.Doubt == "" && importance.HasHeavyTail(s.logWeights(blending.Beta)) {
 		blend.Doubt = "the weights of the draws for log Z have a heavy tail: evaluate with model.blend: true"
 	}
 	return blend
@@ -98,9 +100,12 @@ func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine
 	}
 	for maxSteps := betaSteps; ; {
 		steps := sample.fitBeta(meanV, maxSteps)
-		blend := e.reportBlend(sample, float64(steps)/betaSteps)
-		if isMissing, err := e.missesFarMass(ctx, b, w, blend.Beta, sample); err != nil || !isMissing {
-			return blend, err
+		blending, withFactors, err := e.keepShares(ctx, l, sample, float64(steps)/betaSteps)
+		if err != nil {
+			return nil, err
+		}
+		if isMissing, err := e.missesFarMass(ctx, b, w, blending, withFactors); err != nil || !isMissing {
+			return e.reportBlend(withFactors, blending), err
 		}
 		maxSteps = steps / 2 // The mass of a spurious minimum falls exponentially with β.
 	}
@@ -146,7 +151,7 @@ func (w weighted) winsorise() weighted {
 // weighDraws returns draws of the mixture with V under the network of l.
 func weighDraws(l engine.Learner, draws *model.BlendDraws) (*blendSample, error) {
 	v, err := measureV(l, draws.X, draws.LogQ)
-	return &blendSample{x: draws.X, v: v, logBase: slices.Repeat([]float64{draws.LogFactor}, len(v))}, err
+	return &blendSample{x: draws.X, logQ: draws.LogQ, v: v, logBase: slices.Repeat([]float64{draws.LogFactor}, len(v))}, err
 }
 
 // measureV returns V at states x [n·dim] with log q [n], under the network of l.
@@ -165,36 +170,37 @@ func measureV(l engine.Learner, x []float32, logQ []float64) ([]float64, error) 
 	return energies, nil
 }
 
-// reweighSamples returns the blend with a β by the samples and the log Z of the evaluation of the network alone, which is the blend with
+// reweighSamples returns a blend by the samples and the log Z of the evaluation of the network alone, which is the blend with
 // β = 1; nil if it has none. They measure the blends that are too far from the mixture for its draws.
-func (e Evaluator) reweighSamples(ev *Evaluation, l engine.Learner, beta float64) (*Blend, error) {
+func (e Evaluator) reweighSamples(ev *Evaluation, l engine.Learner, blending flat.Blending) (*Blend, error) {
 	if ev.samples == nil || ev.Quoted() == nil || ev.SamplesDoubt != "" {
 		return nil, nil
 	}
 	x := ev.samples.X
-	v, err := measureV(l, x, model.MixtureOfBlend(e.Model).LogDensities(backend.To64(x)))
+	logQ := model.MixtureOfBlend(e.Model).LogDensities(backend.To64(x))
+	v, err := measureV(l, x, logQ)
 	if err != nil {
 		return nil, err
 	}
-	s := &blendSample{x: x, v: v, logBase: slices.Clone(v)}
+	s := &blendSample{x: x, logQ: logQ, v: v, logBase: slices.Clone(v)}
 	floats.AddConst(*StateLogZ(ev), s.logBase)
 	if ev.NLLKind == "bridge" && ev.Evidence.BridgeErr > 0 {
 		s.stdErr = ev.Evidence.BridgeErr
 	}
-	return e.reportBlend(s, beta), nil
+	return e.reportBlend(e.applyFactors(s, blending), blending), nil
 }
 
-// missesFarMass reports whether the blend with a β has mass far from the rows that the weighted draws lack.
-func (e Evaluator) missesFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, beta float64, s *blendSample) (bool, error) {
+// missesFarMass reports whether a blend has mass far from the rows that the weighted draws lack.
+func (e Evaluator) missesFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, blending flat.Blending, s *blendSample) (bool, error) {
 	const resampled = 1000
-	if beta == 0 || e.Data.N() < 2 {
+	if blending.Beta == 0 || e.Data.N() < 2 {
 		return false, nil
 	}
-	dim, weights := e.Data.Dim, s.weigh(beta)
+	dim, weights := e.Data.Dim, s.weigh(blending.Beta)
 	var states []float32
 	for _, i := range importance.Systematic(weights.Shares, resampled, 0.5) {
 		states = append(states, s.x[i*dim:][:dim]...)
 	}
-	missed, err := e.findMissedMass(ctx, b, model.BlendSpec(e.Model, e.Spec(), beta), w.Theta, backend.To64(states), weights.LogZ, 1)
+	missed, err := e.findMissedMass(ctx, b, model.BlendSpec(e.Model, e.Spec(), blending), w.Theta, backend.To64(states), weights.LogZ, 1)
 	return missed != nil, err
 }

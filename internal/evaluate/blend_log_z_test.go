@@ -7,6 +7,7 @@ import (
 
 	"github.com/gomlx/gomlx/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
@@ -52,7 +53,7 @@ backend: {kind: KIND}
 		if err != nil {
 			t.Fatal(err)
 		}
-		m = model.WithBeta(m, 1)
+		m = model.WithBlending(m, flat.Blending{Beta: 1})
 		s, err := m.Sampler().Sample(t.Context(), b, weights, model.Directly(m.Sampler().DefaultDraw(10)))
 		if err != nil || model.WeighedOf(s) == nil {
 			t.Fatalf("%d pairs: %v, want samples without a ladder", pairs, err)

@@ -55,7 +55,7 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	if note := e.RowsNote(); note != "" {
 		ev.Notes = append(ev.Notes, note)
 	}
-	if ev.shortened = shortened; model.BetaOf(e.Model) == nil { // A blend may need no chains.
+	if ev.shortened = shortened; model.BlendingOf(e.Model) == nil { // A blend may need no chains.
 		ev.noteShortened()
 	}
 	e = e.withEarlyStop(ctx, l)

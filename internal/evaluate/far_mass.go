@@ -110,7 +110,7 @@ func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, spec 
 	var err error
 	if blend, isBlend := spec.Network.(flat.Blend); isBlend { // The choice of its β has searched it already.
 		box, _ := e.Config.Sampler.Bounds()
-		logMass, err = model.RememberFarMass(e.Model, theta, fmt.Sprint(blend.Beta, widening, box, e.Config.Seed, e.Data.N(), e.Test.N()), search)
+		logMass, err = model.RememberFarMass(e.Model, theta, fmt.Sprint(blend.Blending, widening, box, e.Config.Seed, e.Data.N(), e.Test.N()), search)
 	} else {
 		logMass, err = search()
 	}

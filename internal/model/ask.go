@@ -42,7 +42,7 @@ func (m *Model) Ask(name string, l engine.Learner) (*ask.Model, error) {
 		Whole: m.dequantisedColumns(), Pairwise: ask.IsPairwise(m.Network), LacksBase: m.Config.Model.Base == "none",
 		Labelled: func() (*ask.Labelled, error) { return m.labelled(name) },
 	}
-	if out.Tails, err = m.tails().fit(w.Theta, BetaOf(m)); err != nil {
+	if out.Tails, err = m.tails().fit(w.Theta, BlendingOf(m)); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	if out.Tails != nil && out.Tails.Shape == tails.Own { // Its conditionals need no wall.
@@ -62,8 +62,8 @@ func describeLarge(m *Model, to *ask.Model) {
 		return
 	}
 	to.Large = m.studentMixtures().largeMixture()
-	if beta := BetaOf(m); to.Large != nil && beta != nil && *beta < 1 {
-		to.Blend = &ask.Blend{Network: withoutBlend(m.chains.Spec).Energy(), Beta: *beta}
+	if blending := BlendingOf(m); to.Large != nil && blending != nil && blending.Beta < 1 {
+		to.Blend = &ask.Blend{Network: withoutBlend(m.chains.Spec).Energy(), Blending: *blending}
 	}
 }
 

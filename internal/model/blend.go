@@ -17,8 +17,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// This file has model.blend. A model with that key is the network alone while it is trained, and becomes the blend once [WithBeta] has given
-// it the β of its weights. Package evaluate chooses β, and internal/model/DESIGN.md has the reasons.
+// This file has model.blend. A model with that key is the network alone while it is trained, and becomes the blend once [WithBlending] has given
+// it the β and the factors for its weights. Package evaluate chooses them, and internal/model/DESIGN.md has the reasons.
 
 // BlendKey is the key of an experiment that makes the blend its model.
 const BlendKey = "model.blend"
@@ -82,7 +82,7 @@ func (m *Model) checkBlend() error {
 
 // checkBeta returns an error if the model is to be a blend, and lacks its β.
 func (m *Model) checkBeta() error {
-	if m.Config.Model.Blend && m.beta == nil {
+	if m.Config.Model.Blend && m.blending == nil {
 		return errNoBeta
 	}
 	return nil
@@ -99,10 +99,10 @@ func SmallBaseline(m *Model) *models.NormalMixture {
 	return &q
 }
 
-// BlendSpec returns chains of the model with the energy of its blend for a β. [WhyNoBlend] must have no objection.
-func BlendSpec(m *Model, spec engine.Spec, beta float64) engine.Spec {
+// BlendSpec returns chains of the model with the energy of its blend for a blending. [WhyNoBlend] must have no objection.
+func BlendSpec(m *Model, spec engine.Spec, blending flat.Blending) engine.Spec {
 	spec = withoutBlend(spec)
-	spec.Network = flat.Blend{Network: spec.Network, Wall: spec.Flat, Mixture: MixtureOfBlend(m), Beta: beta}
+	spec.Network = flat.Blend{Network: spec.Network, Wall: spec.Flat, Mixture: ReweighMixture(m, blending), Blending: blending}
 	spec.Flat = nil
 	return spec
 }
@@ -116,11 +116,11 @@ func withoutBlend(spec engine.Spec) engine.Spec {
 	return spec
 }
 
-// WithBeta returns a copy of the model that knows the β of its weights. It is their blend whenever it has model.blend, also after
+// WithBlending returns a copy of the model that knows the blending of its weights. It is their blend whenever it has model.blend, also after
 // [Model.With].
-func WithBeta(m *Model, beta float64) *Model {
+func WithBlending(m *Model, blending flat.Blending) *Model {
 	out := *m
-	out.beta = &beta
+	out.blending = &blending
 	out.followBlendKey()
 	return &out
 }
@@ -128,23 +128,23 @@ func WithBeta(m *Model, beta float64) *Model {
 // followBlendKey gives the chains the energy that model.blend asks for.
 func (m *Model) followBlendKey() {
 	m.chains.Spec = withoutBlend(m.chains.Spec)
-	if m.Config.Model.Blend && m.beta != nil {
-		m.chains.Spec = BlendSpec(m, m.chains.Spec, *m.beta)
+	if m.Config.Model.Blend && m.blending != nil {
+		m.chains.Spec = BlendSpec(m, m.chains.Spec, *m.blending)
 	}
 }
 
-// BetaOf returns β if the model is a blend; else nil.
-func BetaOf(m *Model) *float64 {
+// BlendingOf returns that of the model if it is a blend; else nil.
+func BlendingOf(m *Model) *flat.Blending {
 	if !m.Config.Model.Blend {
 		return nil
 	}
-	return m.beta
+	return m.blending
 }
 
 // EstimateBlendSlowdown returns how many times as long as in the training a chain step of the model takes: 1 unless it is a blend, whose
 // chains evaluate the large mixture too.
 func EstimateBlendSlowdown(m *Model) float64 {
-	if BetaOf(m) == nil || m.studentMixtures().largeMixture() == nil {
+	if BlendingOf(m) == nil || m.studentMixtures().largeMixture() == nil {
 		return 1
 	}
 	square := len(m.reference.Factors[0])
@@ -186,8 +186,8 @@ func WithRows(m *Model) (*Model, error) {
 // blendLearner is a learner whose energies are those of a blend of its network.
 type blendLearner struct {
 	engine.Learner
-	mixture BlendMixture
-	beta    float64
+	mixture  BlendMixture // with the factors
+	blending flat.Blending
 }
 
 func (l blendLearner) Energies(x []float32) ([]float64, error) {
@@ -198,18 +198,22 @@ func (l blendLearner) Energies(x []float32) ([]float64, error) {
 	if err != nil {
 		return nil, err
 	}
-	floats.Scale(l.beta, energies)
-	floats.AddScaled(energies, l.beta-1, l.mixture.LogDensities(backend.To64(x)))
+	floats.Scale(l.blending.Beta, energies)
+	floats.AddScaled(energies, l.blending.Beta-1, l.mixture.LogDensities(backend.To64(x)))
 	return energies, nil
 }
 
 // LearnerFor returns a learner with the weights of l whose energies are those of the model, be it a blend or not.
 func LearnerFor(m *Model, l engine.Learner) engine.Learner {
-	l = NetworkLearner(l)
-	if BetaOf(m) == nil {
-		return l
+	if blending := BlendingOf(m); blending != nil {
+		return BlendLearner(m, l, *blending)
 	}
-	return blendLearner{Learner: l, mixture: MixtureOfBlend(m), beta: *m.beta}
+	return NetworkLearner(l)
+}
+
+// BlendLearner returns a learner with the weights of l whose energies are those of a blend of them.
+func BlendLearner(m *Model, l engine.Learner, blending flat.Blending) engine.Learner {
+	return blendLearner{Learner: NetworkLearner(l), mixture: ReweighMixture(m, blending), blending: blending}
 }
 
 // NetworkLearner is the inverse of [LearnerFor]: its energies are those of the network alone.
@@ -222,12 +226,12 @@ func NetworkLearner(l engine.Learner) engine.Learner {
 
 // blendTensors returns what a file needs to make the model's network its blend; nil unless the model is one.
 func (m *Model) blendTensors() []checkpoint.Tensor {
-	beta := BetaOf(m)
-	if beta == nil {
+	blending := BlendingOf(m)
+	if blending == nil {
 		return nil
 	}
-	out := []checkpoint.Tensor{{Name: blendPrefix + "beta", Shape: []int{}, Data: []float64{*beta}}}
-	if numbers := m.studentMixtures().largeMixture().Numbers(); numbers != nil {
+	out := []checkpoint.Tensor{{Name: blendPrefix + "beta", Shape: []int{}, Data: []float64{blending.Beta}}}
+	if numbers := m.studentMixtures().largeMixture().Reweigh(blending.LogFactors).Numbers(); numbers != nil {
 		return append(out, checkpoint.Tensor{Name: blendPrefix + studentBase, Shape: []int{len(numbers)}, Data: numbers})
 	}
 	for _, t := range (Constants{Mixture: SmallBaseline(m)}).tableTensors() {

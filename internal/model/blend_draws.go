@@ -1,9 +1,11 @@
 package model
 
 import (
+	"fmt"
 	"math"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -11,7 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// This file has the mixture of a blend, and the fixed draws of it that choose β. Stored runs depend on their bits.
+// This file has the mixture of a blend, and the fixed draws of it that choose β and the factors. Stored runs depend on their bits.
 
 // blendStream is the index of the random streams.
 const blendStream = 56
@@ -33,6 +35,30 @@ func MixtureOfBlend(m *Model) BlendMixture {
 		return large
 	}
 	return newSmallMixture(SmallBaseline(m))
+}
+
+// ReweighMixture returns [MixtureOfBlend] with the factors of a blending, which [CheckBlending] accepts. It is then no longer normalised.
+func ReweighMixture(m *Model, blending flat.Blending) BlendMixture {
+	if blending.LogFactors == nil {
+		return MixtureOfBlend(m)
+	}
+	return m.studentMixtures().largeMixture().Reweigh(blending.LogFactors)
+}
+
+// CheckBlending returns an error if a stored blending is not one of the model's mixture.
+func CheckBlending(m *Model, blending flat.Blending) error {
+	if got, want := len(blending.LogFactors), len(ListBlendWeights(m)); blending.LogFactors != nil && (got != want || got == 0) {
+		return fmt.Errorf("blend.log_factors of the evaluation: %d numbers, want %d, one for each component of the mixture: delete the evaluation, and evaluate again", got, want)
+	}
+	return nil
+}
+
+// ListBlendWeights returns the log weights of the components that factors can reweigh, [K]; nil for a blend of an earlier version.
+func ListBlendWeights(m *Model) []float64 {
+	if large := m.studentMixtures().largeMixture(); large != nil {
+		return large.LogWeights
+	}
+	return nil
 }
 
 // smallMixture is q of a blend of an earlier version, which had no large mixture.
@@ -59,8 +85,13 @@ func (s smallMixture) Draw(stream *rng.Stream, n int) (draws, logs []float64) {
 }
 
 // drawInside returns those of n draws of a mixture that lie within the model's bounds, as states that float32 holds exactly.
-func (m *Model) drawInside(q BlendMixture, stream *rng.Stream, n int) (states []float64) {
+func (m *Model) drawInside(q BlendMixture, stream *rng.Stream, n int) []float64 {
 	draws, _ := q.Draw(stream, n)
+	return m.embedInside(draws)
+}
+
+// embedInside is drawInside for the coordinates of given draws.
+func (m *Model) embedInside(draws []float64) (states []float64) {
 	draws = backend.Single(m.coordinates.Embed(draws))
 	bounds := m.bounds()
 	if !bounds.HasBounds() {
@@ -107,6 +138,19 @@ func DrawMixtureOfBlend(m *Model, n int) *BlendDraws {
 	d := &BlendDraws{X: backend.To32(states), LogQ: EvaluateMixtureOfBlend(m, states)}
 	d.LogFactor = math.Log(float64(len(d.LogQ))/float64(n)) + m.measureLogMass(q)
 	return d
+}
+
+// DrawComponentsOfBlend makes about n draws of the large mixture, equally many of each component, and returns those within the bounds with
+// the number that each component has, [K]. They are in the order of the components, and each round has others.
+func DrawComponentsOfBlend(m *Model, n, round int) (_ *BlendDraws, counts []int) {
+	q := m.studentMixtures().largeMixture()
+	each := max(1, n/q.Components())
+	var states []float64
+	for draws := range slices.Chunk(q.DrawEach(rng.New(m.Config.Seed, rng.Evaluate, blendStream, uint32(2+round)), each), each*len(q.Columns)) {
+		inside := m.embedInside(draws)
+		states, counts = append(states, inside...), append(counts, len(inside)/m.Data.Dim)
+	}
+	return &BlendDraws{X: backend.To32(states), LogQ: q.LogDensities(states)}, counts
 }
 
 // measureLogMass returns the logarithm of the integral of a mixture over the subspace, without any bounds.

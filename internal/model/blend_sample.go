@@ -8,6 +8,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -48,11 +49,11 @@ func (sm Sampler) sampleByWeights(ctx context.Context, b *backend.Backend, w Sna
 	var states []float32
 	var found *weighing.Findings
 	switch ladder := o.evaluated.Ladder; {
-	case BetaOf(m) != nil:
-		states, found, err = weighing.Sample(ctx, b, describeForWeighing(m, w, *m.beta), n, stream, o.evaluated.Weighed)
+	case BlendingOf(m) != nil:
+		states, found, err = weighing.Sample(ctx, b, describeForWeighing(m, w, *m.blending), n, stream, o.evaluated.Weighed)
 	case ladder == nil || n < minWeighedSamples || !(ladder.BridgeErr > 0 && ladder.BridgeErr <= maxLadderError):
 	case m.Config.Sampler.Adjusted() && m.studentMixtures().largeMixture() != nil && WhyNoBlend(m) == "":
-		states, found, err = weighing.SampleInsteadOfLadder(ctx, b, describeForWeighing(m, w, 1), n, stream, ladder.Bridge, ladder.BridgeErr)
+		states, found, err = weighing.SampleInsteadOfLadder(ctx, b, describeForWeighing(m, w, flat.Blending{Beta: 1}), n, stream, ladder.Bridge, ladder.BridgeErr)
 	}
 	if errors.Is(err, weighing.ErrNeedsLadder) {
 		return nil, nil
@@ -72,14 +73,14 @@ func sameBox(m *Model) bool {
 	return box == trainedBox && walled == wasWalled
 }
 
-// describeForWeighing returns the blend of some weights for a β. [WhyNoBlend] must have no objection.
-func describeForWeighing(m *Model, w Snapshot, beta float64) weighing.Blend {
+// describeForWeighing returns a blend of some weights. [WhyNoBlend] must have no objection.
+func describeForWeighing(m *Model, w Snapshot, blending flat.Blending) weighing.Blend {
 	const defensiveFactor = 0.25 // Annealed draws of the wide components seldom count, and take as long as any.
 	start := *m.reference
 	start.Weights = slices.Clone(start.Weights)
 	floats.Scale(defensiveFactor, start.Weights[:start.Defensive])
 	floats.Scale(1/floats.Sum(start.Weights), start.Weights)
-	blend := weighing.Blend{Network: withoutBlend(m.chains.Spec).Energy(), Theta: w.Theta, Beta: beta, Mixture: SmallBaseline(m), Start: &start,
+	blend := weighing.Blend{Network: withoutBlend(m.chains.Spec).Energy(), Theta: w.Theta, Blending: blending, Mixture: SmallBaseline(m), Start: &start,
 		Coordinates: m.coordinates, Bounds: m.bounds(), LogZOffset: LogZOffset(m)}
 	if large := m.studentMixtures().largeMixture(); large != nil {
 		blend.Mixture = large

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fxamacker/cbor/v2"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
@@ -50,8 +51,8 @@ func Helper(m *Model, b *backend.Backend) sampling.Helper {
 	}
 	ladders = m.drivenHelper(b, ladders)
 	return func(setup []byte) (sampling.Worker, func(), error) {
-		if beta := sampling.BetaOfStage(setup); beta != nil && m.reference != nil {
-			return sampling.LadderHelper(b, BlendSpec(m, m.chains.Spec, *beta))(setup)
+		if blending := sampling.BlendingOfStage(setup); blending != nil && m.reference != nil {
+			return sampling.LadderHelper(b, BlendSpec(m, m.chains.Spec, *blending))(setup)
 		}
 		encoded, ok := bytes.CutPrefix(setup, []byte(partsMagic))
 		if !ok {
@@ -67,7 +68,7 @@ func Helper(m *Model, b *backend.Backend) sampling.Helper {
 		}
 		sampled := m
 		if p.Beta != nil {
-			sampled = WithBeta(m, *p.Beta)
+			sampled = WithBlending(m, flat.Blending{Beta: *p.Beta, LogFactors: p.LogFactors})
 		}
 		compiled := &engine.Programs{}
 		return sampling.PartWorker(sampled.Sampler().drawPart(b, compiled, Snapshot{Theta: theta, Step: p.Step, adapted: p.Adapted}, p)), compiled.Close, nil
@@ -87,10 +88,11 @@ const partsMagic = "parts\n"
 
 // parts describes samples that are drawn in independent parts.
 type parts struct {
-	Theta   []byte
-	Step    int
-	Adapted engine.Adapted
-	Beta    *float64 `cbor:",omitempty"` // of a blend
+	Theta      []byte
+	Step       int
+	Adapted    engine.Adapted
+	Beta       *float64  `cbor:",omitempty"` // of a blend
+	LogFactors []float32 `cbor:",omitempty"`
 
 	Samples, Size int // in all, and in each part but the last
 	Seed          uint64
@@ -159,8 +161,11 @@ func (sm Sampler) drawPart(b *backend.Backend, compiled *engine.Programs, w Snap
 
 // sampleInParts draws independent samples in parts of a size, on the replicas of the job if it has any.
 func (sm Sampler) sampleInParts(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions, size int) (*Samples, error) {
-	p := parts{Theta: engine.Bytes(w.Theta), Step: w.Step, Adapted: w.adapted, Beta: BetaOf(sm.model), Samples: o.Samples, Size: size, Seed: o.Seed, Quick: o.Quick,
+	p := parts{Theta: engine.Bytes(w.Theta), Step: w.Step, Adapted: w.adapted, Samples: o.Samples, Size: size, Seed: o.Seed, Quick: o.Quick,
 		Burn: o.Burn, Gap: o.Gap, Beyond: o.Beyond, Label: o.Label, Guidance: o.Guidance, Starts: engine.Bytes(o.starts)}
+	if blending := BlendingOf(sm.model); blending != nil {
+		p.Beta, p.LogFactors = &blending.Beta, blending.LogFactors
+	}
 	setup, err := cbor.Marshal(p)
 	if err != nil {
 		return nil, err

@@ -41,19 +41,19 @@ func (tf tailsFitter) apply() bool {
 	return m.Kind() == Plain && (withoutBlend(m.chains.Spec).Flat != nil || m.Mixture != nil && m.ellipsoid != nil) && !m.NoLaw && m.WhyNoDensity() == ""
 }
 
-// describe returns a model that has tails as package tails needs it: the network alone, or with a β its blend.
-func (tf tailsFitter) describe(beta *float64) tails.Model {
+// describe returns a model that has tails as package tails needs it: the network alone, or with a blending its blend.
+func (tf tailsFitter) describe(blending *flat.Blending) tails.Model {
 	m := tf.model
 	spec := withoutBlend(m.chains.Spec)
 	enclose := func(network models.Energy) models.Energy {
 		whole := spec
-		if whole.Network = network; beta != nil {
-			whole = BlendSpec(m, whole, *beta)
+		if whole.Network = network; blending != nil {
+			whole = BlendSpec(m, whole, *blending)
 		}
 		return whole.Energy()
 	}
 	isStructured := func() (bool, error) {
-		if beta != nil || m.students.base != nil {
+		if blending != nil || m.students.base != nil {
 			return false, nil
 		}
 		return flat.IsStructured(m.Network.(models.Energy), m.measureSpread())
@@ -62,18 +62,18 @@ func (tf tailsFitter) describe(beta *float64) tails.Model {
 		Domain: m.domain, Coordinates: m.coordinates, Mixture: m.fittedMixture(), Spread: m.Gaussian, Rows: m.TrainingRows()}
 }
 
-// fit returns the tails for some weights of the network alone, or with a β for their blend. They are nil if none apply, and for a network
+// fit returns the tails for some weights of the network alone, or with a blending for their blend. They are nil if none apply, and for a network
 // that only XLA can evaluate, which keeps the energy of its chains.
-func (tf tailsFitter) fit(theta []float32, beta *float64) (*tails.Tails, error) {
+func (tf tailsFitter) fit(theta []float32, blending *flat.Blending) (*tails.Tails, error) {
 	if !tf.apply() {
 		return nil, nil
 	}
 	weights, setting := backend.To64(theta), ""
-	if beta != nil {
-		setting = fmt.Sprint(*beta)
+	if blending != nil {
+		setting = blending.String()
 	}
 	return tf.known.Of(weights, setting, func() (*tails.Tails, error) {
-		found, err := tails.Fit(tf.describe(beta), weights)
+		found, err := tails.Fit(tf.describe(blending), weights)
 		if err == nil {
 			return found, nil
 		}
@@ -86,7 +86,7 @@ func (tf tailsFitter) fit(theta []float32, beta *float64) (*tails.Tails, error) 
 
 // deliverEnergy returns the energy of states that the model has with some weights.
 func (tf tailsFitter) deliverEnergy(theta []float32) (models.Energy, error) {
-	t, err := tf.fit(theta, BetaOf(tf.model))
+	t, err := tf.fit(theta, BlendingOf(tf.model))
 	switch {
 	case err != nil:
 		return nil, err
@@ -94,11 +94,6 @@ func (tf tailsFitter) deliverEnergy(theta []float32) (models.Energy, error) {
 		return tf.model.chains.Spec.Energy(), nil
 	}
 	return t.Energy(), nil
-}
-
-// BlendLearner returns a learner with the weights of l whose energies are those of their blend for a β.
-func BlendLearner(m *Model, l engine.Learner, beta float64) engine.Learner {
-	return blendLearner{Learner: NetworkLearner(l), mixture: MixtureOfBlend(m), beta: beta}
 }
 
 // tailsLearner is a learner whose energies have their tails.
@@ -117,13 +112,13 @@ func WithTails(m *Model, l engine.Learner) engine.Learner {
 
 // Energies evaluates the few states beyond the rows again, on the host.
 func (l tailsLearner) Energies(x []float32) ([]float64, error) {
-	var beta *float64
+	var blending *flat.Blending
 	if blend, ok := l.Learner.(blendLearner); ok {
-		beta = &blend.beta
+		blending = &blend.blending
 	}
 	energies, err := l.Learner.Energies(x)
 	states, dim := backend.To64(x), l.model.Data.Dim
-	beyond := l.model.tails().describe(beta).FindBeyond(states)
+	beyond := l.model.tails().describe(blending).FindBeyond(states)
 	if err != nil || beyond == nil {
 		return energies, err
 	}
@@ -131,7 +126,7 @@ func (l tailsLearner) Energies(x []float32) ([]float64, error) {
 	if err != nil {
 		return nil, err
 	}
-	t, err := l.model.tails().fit(theta, beta)
+	t, err := l.model.tails().fit(theta, blending)
 	if err != nil {
 		return nil, err
 	}
@@ -154,7 +149,7 @@ func (tf tailsFitter) listTensors(params []checkpoint.Tensor) ([]checkpoint.Tens
 	if err != nil { // The file of a program's own loop has no weights, and those of a training that has diverged are not finite.
 		return nil, nil
 	}
-	t, err := tf.fit(theta, BetaOf(tf.model))
+	t, err := tf.fit(theta, BlendingOf(tf.model))
 	if t == nil {
 		return nil, err
 	}

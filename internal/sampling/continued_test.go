@@ -93,10 +93,16 @@ func TestNetworksKeepTheNamesOfStoredLadders(t *testing.T) {
 		"*models.MLP" + sizes:                  mlp,
 		"models.tempered" + sizes:              models.AtTemperature(mlp, 2),
 		"flat.Projected" + sizes:               flat.Projected{Network: mlp},
-		"flat.Blend" + sizes + " and β = 0.25": flat.Blend{Network: mlp, Beta: 0.25},
+		"flat.Blend" + sizes + " and β = 0.25": flat.Blend{Network: mlp, Blending: flat.Blending{Beta: 0.25}},
 	} {
 		if got := networkName(network); got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
+	}
+	nameWith := func(logFactors ...float32) string {
+		return networkName(flat.Blend{Network: mlp, Blending: flat.Blending{Beta: 0.25, LogFactors: logFactors}})
+	}
+	if name := nameWith(1, 2); name == nameWith() || name == nameWith(2, 1) {
+		t.Errorf("%q is the name of blends with other factors too", name)
 	}
 }

@@ -113,9 +113,9 @@ const ladderSetupMagic = "ladder\n"
 
 // ladderSetup has everything in which the ladders of one model may differ. A replica has the rest of the [engine.Spec] itself.
 type ladderSetup struct {
-	Network string // see networkName
-	Theta   []byte
-	Beta    *float64 `cbor:",omitempty"` // see [BetaOfStage]
+	Network  string // see networkName
+	Theta    []byte
+	Blending *flat.Blending `cbor:",omitempty"` // see [BlendingOfStage]
 
 	Rungs, Chains    int
 	Seed             uint64
@@ -144,28 +144,28 @@ func networkName(e models.Energy) string {
 		name = "flat.Projected"
 	}
 	name += fmt.Sprintf(" of %d numbers with %d parameters", e.Dim(), models.NumParams(e))
-	if beta := betaOf(e); beta != nil {
-		name += fmt.Sprintf(" and β = %g", *beta)
+	if blending := blendingOf(e); blending != nil {
+		name += " and " + blending.String()
 	}
 	return name
 }
 
-// betaOf returns β of a blend; nil for other energies.
-func betaOf(e models.Energy) *float64 {
+// blendingOf returns that of a blend; nil for other energies.
+func blendingOf(e models.Energy) *flat.Blending {
 	if blend, ok := e.(flat.Blend); ok {
-		return &blend.Beta
+		return &blend.Blending
 	}
 	return nil
 }
 
-// BetaOfStage returns β if a setup is that of a blend's ladder; else nil. Like the weights, it is known only to the lead.
-func BetaOfStage(data []byte) *float64 {
-	var setup struct{ Beta *float64 }
+// BlendingOfStage returns that of a setup if it is of a blend's ladder; else nil. Like the weights, it is known only to the lead.
+func BlendingOfStage(data []byte) *flat.Blending {
+	var setup struct{ Blending *flat.Blending }
 	data, ok := bytes.CutPrefix(data, []byte(ladderSetupMagic))
 	if !ok || Decode(data, &setup) != nil { // The helper reports a damaged setup.
 		return nil
 	}
-	return setup.Beta
+	return setup.Blending
 }
 
 // borrower returns what places the shards of a sampler with the weights theta on the replicas of the job; nil if it has none.
@@ -177,7 +177,7 @@ func borrower(ctx context.Context, cfg engine.SamplerConfig, theta []float32) (l
 	cfg = withoutRefit(cfg)
 	sp := cfg.Spec
 	setup, err := cbor.Marshal(ladderSetup{
-		Network: networkName(sp.Network), Theta: engine.Bytes(theta), Beta: betaOf(sp.Network),
+		Network: networkName(sp.Network), Theta: engine.Bytes(theta), Blending: blendingOf(sp.Network),
 		Rungs: sp.Rungs, Chains: sp.Chains, Seed: sp.Seed, Space: sp.Space, Aligned: sp.Aligned, Exchange: sp.Exchange,
 		Reference: sp.Reference, Start: sp.Start, SiteReference: sp.SiteReference, Sampler: sp.Sampler,
 		Tempering: cfg.Tempering, Adapted: cfg.Start, Init: cfg.Init, Contexts: cfg.Contexts, Shards: cfg.Shards, StepsBefore: cfg.StepsBefore,

@@ -106,7 +106,7 @@ func samplingOf(spec samplejob.Spec, offer replica.Offer) (replica.Experiment, e
 		if err != nil {
 			return nil, fmt.Errorf("sample.trained.evaluation: %w", err)
 		}
-		trained, err := withStoredBeta(p, evaluated[runs.EvaluationFile])
+		trained, err := withStoredBlending(p, evaluated[runs.EvaluationFile])
 		if err != nil {
 			return nil, fmt.Errorf("sample.trained.evaluation: %w", err)
 		}
@@ -119,8 +119,8 @@ func samplingOf(spec samplejob.Spec, offer replica.Offer) (replica.Experiment, e
 	return spec.Experiment(job, p.Config.Backend), nil
 }
 
-// withStoredBeta returns a model that knows the β of its blend, if the JSON of its evaluation has one. text may be nil.
-func withStoredBeta(p *model.Model, text []byte) (*model.Model, error) {
+// withStoredBlending returns a model that knows the blending of its weights, if the JSON of its evaluation has one. text may be nil.
+func withStoredBlending(p *model.Model, text []byte) (*model.Model, error) {
 	if text == nil {
 		return p, nil
 	}
@@ -128,7 +128,7 @@ func withStoredBeta(p *model.Model, text []byte) (*model.Model, error) {
 	if err := json.Unmarshal(text, &ev); err != nil || ev.Blend == nil {
 		return p, err
 	}
-	return model.WithBeta(p, ev.Blend.Beta), nil
+	return evaluate.WithBlend(p, ev.Blend)
 }
 
 // withLadders calls work while a folder has the ladders of an evaluation, as that of an exported run does. ladders is their file, or nil.

@@ -15,25 +15,36 @@ import (
 )
 
 // LogDensity builds log q(x): x [batch, Dim] → [batch].
-func (q *Mixture) LogDensity(x *Node) *Node {
+func (q *Mixture) LogDensity(x *Node) *Node { return buildLogSum(q.buildAllTerms(x)) }
+
+// LogDensityAndReweighed builds [Mixture.LogDensity] of q and of q.Reweigh(logFactors), which share nearly all work.
+func (q *Mixture) LogDensityAndReweighed(x *Node, logFactors []float32) (own, reweighed *Node) {
+	terms := q.buildAllTerms(x)
+	return buildLogSum(terms), buildLogSum(Add(terms, buildConstant(x, logFactors, 1, q.Components())))
+}
+
+// buildAllTerms builds the logarithms of the terms of q: x [batch, Dim] → [batch, K].
+func (q *Mixture) buildAllTerms(x *Node) *Node {
 	// With so few degrees of freedom, log(ν + d²) keeps the digits of the decay. Other runtimes have no log1p.
 	const maxPlainDegrees = 12
 	components := q.Components()
 	ofComponents := func(numbers []float64) *Node { return buildConstant(x, backend.To32(numbers), 1, components) }
 	squares := q.buildSquares(x)
-	var terms *Node
 	if components == 1 || floats.Max(q.Degrees) > maxPlainDegrees {
-		terms = q.buildTerms(squares, ofComponents(q.peaks), ofComponents(q.Degrees))
-	} else {
-		heights, powers := slices.Clone(q.peaks), make([]float64, components)
-		for k, degrees := range q.Degrees {
-			powers[k] = (degrees + float64(len(q.Columns))) / 2
-			heights[k] += float64(powers[k] * math.Log(degrees))
-		}
-		terms = Sub(ofComponents(heights), Mul(Log(Add(squares, ofComponents(q.Degrees))), ofComponents(powers)))
+		return q.buildTerms(squares, ofComponents(q.peaks), ofComponents(q.Degrees))
 	}
-	if components == 1 {
-		return Reshape(terms, x.Shape().Dim(0))
+	heights, powers := slices.Clone(q.peaks), make([]float64, components)
+	for k, degrees := range q.Degrees {
+		powers[k] = (degrees + float64(len(q.Columns))) / 2
+		heights[k] += float64(powers[k] * math.Log(degrees))
+	}
+	return Sub(ofComponents(heights), Mul(Log(Add(squares, ofComponents(q.Degrees))), ofComponents(powers)))
+}
+
+// buildLogSum builds the logarithm of the sum of some terms from theirs: [batch, K] → [batch].
+func buildLogSum(terms *Node) *Node {
+	if terms.Shape().Dim(1) == 1 {
+		return Reshape(terms, terms.Shape().Dim(0))
 	}
 	top := StopGradient(ReduceMax(terms, -1))
 	return Add(top, Log(ReduceSum(derivatives.ExpBelow(terms, ExpandAxes(top, -1)), -1)))

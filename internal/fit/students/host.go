@@ -151,6 +151,12 @@ func (q *Mixture) DrawMirrored(stream *rng.Stream, n int) []float64 {
 	return draws
 }
 
+// DrawEach returns the coordinates of n independent draws of each component, one component after the other, [K·n·rank].
+func (q *Mixture) DrawEach(stream *rng.Stream, n int) []float64 {
+	draws, _ := q.drawFrom(stream, slices.Repeat(rng.Indices(q.Components()), n))
+	return draws
+}
+
 // drawFrom is [Mixture.Draw] with a given component for each draw.
 func (q *Mixture) drawFrom(stream *rng.Stream, components []int) (draws, logOwn []float64) {
 	rank, n := len(q.Columns), len(components)

@@ -29,6 +29,15 @@ func (q *Mixture) Locate(states []float64) []Place {
 	return places
 }
 
+// LogDensitiesOf returns log q at the places of a mixture that has other weights at most, [n].
+func (q *Mixture) LogDensitiesOf(places []Place) []float64 {
+	squares := make([]float32, 0, len(places)*q.Components())
+	for _, place := range places {
+		squares = append(squares, place.squares...)
+	}
+	return q.LogDensitiesAt(squares)
+}
+
 // Propose returns the coordinates of a move from each place, [n·rank]. steps [n] are from 0, which stays, to 1, which forgets all but the
 // component and the scale. A chain of the density q·w accepts move i with the chance exp(logRatios[i])·w(there)/w(here).
 func (q *Mixture) Propose(stream *rng.Stream, from []Place, steps []float64) (moved, logRatios []float64) {

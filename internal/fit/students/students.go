@@ -108,6 +108,29 @@ func (q *Mixture) Scale(logFactor float64) *Mixture {
 	return New(p)
 }
 
+// Reweigh returns the mixture with each weight times exp(logFactors[k]), [K]; for nil it returns q. The two share their matrices.
+func (q *Mixture) Reweigh(logFactors []float32) *Mixture {
+	if logFactors == nil {
+		return q
+	}
+	out := *q
+	out.Parameters = q.Parameters.Reweigh(logFactors)
+	out.LogWeights, out.peaks = backend.Single(out.LogWeights), slices.Clone(q.peaks)
+	for k, logWeight := range out.LogWeights {
+		out.peaks[k] += logWeight - q.LogWeights[k]
+	}
+	return &out
+}
+
+// Reweigh is [Mixture.Reweigh] for the numbers alone.
+func (p Parameters) Reweigh(logFactors []float32) Parameters {
+	p.LogWeights = slices.Clone(p.LogWeights)
+	for k, logFactor := range logFactors {
+		p.LogWeights[k] += float64(logFactor)
+	}
+	return p
+}
+
 // Numbers returns K and the rank, then the Columns, LogWeights, Degrees, Means and Whitenings. It is nil for nil.
 func (q *Mixture) Numbers() []float32 {
 	if q == nil {

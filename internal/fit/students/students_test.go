@@ -70,6 +70,26 @@ func TestTheDensityIsThatOfGonum(t *testing.T) {
 	}
 }
 
+func TestFactorsGiveTheMixtureOfOtherWeights(t *testing.T) {
+	logFactors := []float32{4, -1.5}
+	for name, q := range newExamples() {
+		p := q.Parameters
+		p.LogWeights = []float64{math.Log(0.25) + 4, math.Log(0.75) - 1.5}
+		states := slices.Concat(slices.Repeat([]float64{100}, q.Dim), slices.Repeat([]float64{1}, q.Dim))
+		states[q.Columns[1]], states[q.Dim] = -3, 102
+		before, want, reweighed := q.LogDensities(states), New(p).LogDensities(states), q.Reweigh(logFactors)
+		inGraph, err := flat.Evaluate(asEnergy{reweighed}, nil, states)
+		for _, got := range [][]float64{inGraph, reweighed.LogDensities(states), reweighed.LogDensitiesOf(q.Locate(states))} {
+			if err != nil || !floats.EqualApprox(got, want, 1e-5) {
+				t.Errorf("%s: %v (%v), want %v", name, got, err, want)
+			}
+		}
+		if after := q.LogDensities(states); !slices.Equal(after, before) {
+			t.Errorf("%s: the mixture has changed from %v to %v", name, before, after)
+		}
+	}
+}
+
 // Large matrices are multiplied in stripes, and few degrees of freedom have a formula of their own.
 func TestTheGraphOfALargeMixtureAgreesWithTheHost(t *testing.T) {
 	const components, rank, dim = 80, 50, 52

@@ -50,7 +50,7 @@ type gapDensity struct {
 	isForMeans bool // see [effort]
 
 	given students.Parameters // all components of the proposal, given the known cells
-	// blended is the same with the integral 1, as far as a blend needs it; nil for other models. logKnown is what its logarithm lacks.
+	// blended is the same with the factors of a blend and the integral 1, as far as that needs it; nil for other models. logKnown is what its logarithm lacks.
 	blended  *students.Mixture
 	logKnown float64
 
@@ -112,12 +112,15 @@ func (p *Product) newGapDensity(row []float64, stream *rng.Stream) *gapDensity {
 		}
 	}
 	d.given, d.wide = p.proposal().Given(d.state), students.Around(mean, std, wideDegrees)
+	reweighed := d.given
 	if !stats.AllFinite(d.given.LogWeights) { // The known cells are at the end of float32.
-		d.given, d.logKnown = d.wide, math.Inf(-1)
+		d.given, reweighed, d.logKnown = d.wide, d.wide, math.Inf(-1)
+	} else if lead.Blend != nil {
+		reweighed = d.given.Reweigh(lead.Blend.LogFactors)
 	}
 	if lead.Blend != nil {
 		// By Hölder's inequality, components with a share ε of the mixture have at most about ε^(1−β) of the blend.
-		kept := d.given.Heaviest(negligibleNats / (1 - lead.Blend.Beta))
+		kept := reweighed.Heaviest(negligibleNats / (1 - lead.Blend.Beta))
 		d.blended, d.logKnown = students.Join([]students.Parameters{kept}, []float64{1}), d.logKnown+kept.LogMass()
 	}
 	d.guide = d.defend(nil, nil)

@@ -82,12 +82,15 @@ func TestABlendAgreesWithQuadrature(t *testing.T) {
 	const beta, known = 0.7, 0.1
 	network := must(models.NewGaussianMixture([]float64{0.02, 0.98}, modeMeans, []float64{0.5}))
 	m := withProposal(network, []float64{-3, 3}, []float64{1, 1e-5})
-	m.Energy, m.Blend = flat.Blend{Network: network, Wall: flat.Base{0, 0, 1, 1, 100}, Mixture: m.Large, Beta: beta}, &Blend{network, beta}
 	ofNetwork := round([]float64{0.02, 0.98}, modeMeans, 0.5)
-	want := integrate(func(x, y float64) float64 {
-		return beta*(ofNetwork(x, y)+*m.LogZ) + (1-beta)*m.Large.LogDensities([]float64{x, y})[0]
-	}, known)
-	checkRow(t, m, []float64{known, gap}, 40, want.mean, -want.logZ)
+	for _, logFactors := range [][]float32{nil, {3, -2}} {
+		blending, q := flat.Blending{Beta: beta, LogFactors: logFactors}, m.Large.Reweigh(logFactors)
+		m.Energy, m.Blend = flat.Blend{Network: network, Wall: flat.Base{0, 0, 1, 1, 100}, Mixture: q, Blending: blending}, &Blend{network, blending}
+		want := integrate(func(x, y float64) float64 {
+			return beta*(ofNetwork(x, y)+*m.LogZ) + (1-beta)*q.LogDensities([]float64{x, y})[0]
+		}, known)
+		checkRow(t, m, []float64{known, gap}, 40, want.mean, -want.logZ)
+	}
 }
 
 // separable is the sum of an energy of each coordinate.

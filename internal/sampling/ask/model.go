@@ -24,6 +24,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/energy/tails"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/fit/imagefit"
@@ -78,10 +79,10 @@ type Model struct {
 	Labelled func() (*Labelled, error)
 }
 
-// Blend has the parts of the energy E = Beta·Network − (1 − Beta)·log Large.
+// Blend has the parts of the energy E = Beta·Network − (1 − Beta)·log Large.Reweigh(LogFactors).
 type Blend struct {
 	Network models.Energy
-	Beta    float64
+	flat.Blending
 }
 
 // WithTails returns the model with its delivered energy.

@@ -288,7 +288,7 @@ func (a *annealer) buildMove(n programs.Nodes) []*Node {
 // buildEnd builds the table of [weigher.readTable].
 func (a *annealer) buildEnd(n programs.Nodes) []*Node {
 	u := a.buildCoordinates(n, n["z"])
-	logRatio := Sub(a.Mixture.LogDensity(a.Coordinates.BuildEmbed(u)), a.start.In(n).LogDensity(u))
+	logRatio := Sub(a.inBlend.LogDensity(a.Coordinates.BuildEmbed(u)), a.start.In(n).LogDensity(u))
 	logWeights := Add(n["weights"], MulScalar(logRatio, 1-a.Beta))
 	return []*Node{buildTable(u, logWeights, logWeights)}
 }

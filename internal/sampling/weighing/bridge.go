@@ -139,8 +139,9 @@ func (c *chains) weigh(ctx context.Context, states []float64) (places []students
 		return nil, nil, err
 	}
 	places = c.large.Locate(states)
+	reweighed := c.large.Reweigh(c.LogFactors).LogDensitiesOf(places)
 	for i, place := range places {
-		logWeight := c.convertLogWeight(-c.Beta*(energies[i]+place.LogDensity), c.logMass)
+		logWeight := c.convertLogWeight((1-c.Beta)*reweighed[i]-c.Beta*energies[i]-place.LogDensity, c.logMass)
 		if c.Bounds.Outside(place.State) >= 0 {
 			logWeight = math.Inf(-1)
 		} else if stats.IsNotFinite(logWeight) {

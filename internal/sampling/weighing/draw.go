@@ -33,6 +33,7 @@ const (
 type weigher struct {
 	Blend
 	large   *students.Mixture // the Mixture; nil if that is normal
+	inBlend models.Density    // the Mixture with the LogFactors
 	logMass float64           // of the Mixture over the coordinates
 	drawer  func() *students.Drawer
 	rows    int // that the program draws at a time
@@ -47,12 +48,12 @@ type weigher struct {
 }
 
 func newWeigher(ctx context.Context, b *backend.Backend, blend Blend, stream *rng.Stream) *weigher {
-	w := &weigher{Blend: blend, stream: stream, allotment: stream.Float64()}
+	w := &weigher{Blend: blend, inBlend: blend.Mixture, stream: stream, allotment: stream.Float64()}
 	w.rows = limitRows(ctx, max(minRows, programs.PointsAtOnce(blend.Network, minRows)))
 	w.device = programs.On(b, &w.compiled)
 	w.source = w.device.Of()
 	if w.large, _ = blend.Mixture.(*students.Mixture); w.large != nil {
-		w.logMass = w.large.LogMass()
+		w.inBlend, w.logMass = w.large.Reweigh(blend.LogFactors), w.large.LogMass()
 		w.drawer = sync.OnceValue(func() *students.Drawer { return students.NewDrawer(w.large) })
 	} else {
 		w.drawer = sync.OnceValue(func() *students.Drawer { return students.NewNormalDrawer(blend.Mixture.(*models.NormalMixture)) })
@@ -121,7 +122,7 @@ func (w *weigher) drawKey() programs.Input {
 
 // buildDraws builds the table of [weigher.readTable].
 //
-// Most of the time would go into log q of draws without weight. The term of a draw's own component gives an upper bound of its weight. So
+// Most of the time would go into log q of draws without weight. The term of a draw's own component gives an upper bound of its weight, but for the factors. So
 // thinning chooses one draw of each group by these bounds, and gives it the group's mean bound times its own weight over its own bound.
 func (w *weigher) buildDraws(n programs.Nodes, isThinned bool) *Node {
 	groups, rank := w.rows/students.GroupSize, w.drawer().Rank()
@@ -131,7 +132,7 @@ func (w *weigher) buildDraws(n programs.Nodes, isThinned bool) *Node {
 	x := w.Coordinates.BuildEmbed(u)
 	ofNetwork := w.bar(x, MulScalar(models.At(w.Network, n.Weights(w.Network))(x), -w.Beta))
 	if !isThinned {
-		logWeights := Sub(ofNetwork, MulScalar(w.Mixture.LogDensity(x), w.Beta))
+		logWeights := Sub(ofNetwork, w.buildDivisor(x))
 		return buildTable(u, logWeights, logWeights)
 	}
 	ofNetwork = Reshape(ofNetwork, groups, students.GroupSize)
@@ -139,8 +140,17 @@ func (w *weigher) buildDraws(n programs.Nodes, isThinned bool) *Node {
 	isChosen, logMeanBound := chooseInRows(Sub(ofNetwork, ofOwnTerm), random.Uniform(groups, 1))
 	pick := func(values *Node) *Node { return ReduceSum(Mul(isChosen, values), 1) }
 	u = ReduceSum(Mul(ExpandAxes(isChosen, -1), Reshape(u, groups, students.GroupSize, rank)), 1)
-	ofMixture := MulScalar(w.large.LogDensity(w.Coordinates.BuildEmbed(u)), w.Beta)
+	ofMixture := w.buildDivisor(w.Coordinates.BuildEmbed(u))
 	return buildTable(u, Add(logMeanBound, Sub(pick(ofOwnTerm), ofMixture)), Sub(pick(ofNetwork), ofMixture))
+}
+
+// buildDivisor builds the logarithm of what exp(−βE) is divided by in the weights of draws [n, dim], [n]. Without factors that is q^β.
+func (w *weigher) buildDivisor(x *Node) *Node {
+	if w.LogFactors == nil {
+		return MulScalar(w.Mixture.LogDensity(x), w.Beta)
+	}
+	own, reweighed := w.large.LogDensityAndReweighed(x, w.LogFactors)
+	return Sub(own, MulScalar(reweighed, 1-w.Beta))
 }
 
 // chooseInRows builds a 1 in each row of log weights [rows, n], with a chance in proportion to the weight and by uniform draws [rows, 1],

@@ -19,6 +19,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -35,11 +36,12 @@ var effort = importance.Effort{MinDraws: 20_000, MaxDraws: 160_000, ESS: 2 * Min
 // ErrNeedsLadder says that importance sampling cannot sample or measure a blend.
 var ErrNeedsLadder = errors.New("the blend needs a ladder")
 
-// Blend is the density exp(−βE)·q^(1−β) of states within some bounds and a subspace.
+// Blend is the density exp(−βE)·q^(1−β) of states within some bounds and a subspace. If it has LogFactors, q has these there, but not where
+// it draws: they undo the network's preference for some components, so the draws need none.
 type Blend struct {
 	Network models.Energy // E, with its wall
 	Theta   []float32
-	Beta    float64
+	flat.Blending
 	// Mixture is q: a [*students.Mixture], or in runs of earlier versions a [*models.NormalMixture].
 	Mixture models.Density
 	// Start is a mixture of the coordinates that covers the blend, and takes about as long to evaluate as the network.

@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/gonum/stat/distuv"
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -65,7 +66,7 @@ func newBlend(dim int, precision float64) (Blend, narrowed) {
 		}
 		return rows
 	}
-	return Blend{Network: e, Theta: []float32{0}, Beta: beta, Mixture: e.q, Start: start, HeldOut: heldOut}, e
+	return Blend{Network: e, Theta: []float32{0}, Blending: flat.Blending{Beta: beta}, Mixture: e.q, Start: start, HeldOut: heldOut}, e
 }
 
 func openBackend(t *testing.T, threads int) *backend.Backend {
@@ -180,6 +181,43 @@ func TestTheBridgeMeasuresHeavyWeights(t *testing.T) {
 	if variance := stat.Variance(others, nil) * e.precision; math.Abs(variance-1) > 4*math.Sqrt(2/float64(len(others))) {
 		t.Errorf("the samples have %g times the variance of the blend", variance)
 	}
+}
+
+// Factors of 9 and 1/9 swap the masses of the modes, and so leave Z as it is.
+func TestEachMethodWeighsByTheFactors(t *testing.T) {
+	const n = 300
+	blend, e := newBlend(3, 3)
+	blend.LogFactors = []float32{float32(math.Log(9)), float32(-math.Log(9))}
+	for name, method := range map[string]Method{"plain": {}, "thinned": {Thinned: true}, "annealed": {StepSizes: slices.Repeat([]float32{0.3}, 16)}, "bridged": {}} {
+		t.Run(name, func(t *testing.T) {
+			w := newWeigher(t.Context(), openBackend(t, 1), blend, newStream(0))
+			defer w.close()
+			w.prepareAnnealer(t.Context(), minRows)
+			p := newPool(Findings{Method: method}, n, e.dim)
+			_, err := w.measureStage(t.Context(), p, 16_000)
+			if err == nil && name == "bridged" {
+				w.HeldOut = func(n int) []float64 { return mirror(blend.HeldOut(n)) }
+				err = w.measureByBridge(t.Context(), p)
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			checkLogZ(t, &p.Findings, e.logZ())
+			states, _, err := w.takeSamples(t.Context(), p, n)
+			if err != nil {
+				t.Fatal(err)
+			}
+			checkSamples(t, e, mirror(states), 250)
+		})
+	}
+}
+
+// mirror negates states in place, which swaps the modes.
+func mirror[T float32 | float64](states []T) []T {
+	for i := range states {
+		states[i] *= -1
+	}
+	return states
 }
 
 // The box cuts the outer half off each mode, and nothing else.
