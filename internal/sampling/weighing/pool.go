@@ -79,6 +79,12 @@ func (p *pool) isFull() bool {
 	return p.draws >= p.maxDraws || p.sample.ESS() >= float64(p.size) && p.sample.Inflation() <= allowed
 }
 
+// isDegenerate reports whether so few draws have the weight that the samples would be their copies, or chains that have not left them.
+func (p *pool) isDegenerate() bool {
+	const maxSamplesPerDraw, enoughESS = 50, MinESS / 10
+	return p.sample.ESS() < min(float64(p.size)/maxSamplesPerDraw, enoughESS)
+}
+
 // resample returns the items of all samples, in random order.
 func (p *pool) resample(stream *rng.Stream) (samples [][]float32) {
 	chosen := p.sample.Resample(stream.Float64())

@@ -113,6 +113,9 @@ func Sample(ctx context.Context, b *backend.Backend, blend Blend, n int, stream 
 	if err := w.fill(ctx, p, nil); err != nil {
 		return nil, nil, err
 	}
+	if p.isDegenerate() {
+		return nil, nil, ErrNeedsLadder
+	}
 	if known == nil {
 		p.reviseLogZ()
 	}

@@ -287,6 +287,14 @@ func TestDrawsReplaceALadderOnlyIfTheyAreQuickAndFindItsMass(t *testing.T) {
 	}
 }
 
+// An effective draw takes 10¹³ draws, so the heaviest few have all weight.
+func TestAFewHeavyDrawsGiveNoSamples(t *testing.T) {
+	blend, _ := newBlend(33, 13)
+	if _, found, err := Sample(t.Context(), openBackend(t, 1), blend, 500, newStream(0), &Findings{Method: Method{Thinned: true}}); !errors.Is(err, ErrNeedsLadder) {
+		t.Errorf("%+v, %v; want the ladder", found, err)
+	}
+}
+
 func TestALaterHeavyDrawRevisesLogZ(t *testing.T) {
 	p := newPool(Findings{LogZError: 0.03}, 1, 1)
 	add := func(logWeights ...float64) {
