@@ -105,10 +105,14 @@ class Case:
         return net
 
     def show_blend(self, energy: judge.Energy, mixture: Mixture, found: dict[str, Any]) -> None:
-        """Prints the error of the blend of a network and its large mixture, with the β that Kelvin has chosen."""
+        """Prints the error of the blend of a network and its large mixture, with the β and the factors that Kelvin has chosen."""
         assert self.task
-        beta = found["beta"]
-        error = self.task.error(lambda x: beta * energy(x).flatten() - (1 - beta) * mixture.log_prob(x), self.rows, mixture)
+        beta, log_factors = found["beta"], torch.tensor(found.get("log_factors", [0.0]))[:, None]
+
+        def blend(x: torch.Tensor) -> torch.Tensor:
+            return beta * energy(x).flatten() - (1 - beta) * (mixture.log_terms(x) + log_factors).logsumexp((1, 2))  # type: ignore[no-any-return]
+
+        error = self.task.error(blend, self.rows, mixture)
         self.show("blend", beta=beta, own_nll=None if found.get("nll_doubt") else found.get("nll"), **error._asdict())
 
     def measure_ladder(self, program: pathlib.Path, run: pathlib.Path) -> dict[str, Any]:

@@ -17,8 +17,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// This file has model.blend. A model with that key is the network alone while it is trained, and becomes the blend once [WithBlending] has given
-// it the β and the factors for its weights. Package evaluate chooses them, and internal/model/DESIGN.md has the reasons.
+// This file has model.blend. A model with that key is the network alone while it is trained, and becomes the blend once [WithBlending]
+// has given it the β and the factors for its weights. Package evaluate chooses them, and internal/model/DESIGN.md has the reasons.
 
 // BlendKey is the key of an experiment that makes the blend its model.
 const BlendKey = "model.blend"
@@ -99,7 +99,7 @@ func SmallBaseline(m *Model) *models.NormalMixture {
 	return &q
 }
 
-// BlendSpec returns chains of the model with the energy of its blend for a blending. [WhyNoBlend] must have no objection.
+// BlendSpec returns chains of the model with the energy of a blend of its network. [WhyNoBlend] must have no objection.
 func BlendSpec(m *Model, spec engine.Spec, blending flat.Blending) engine.Spec {
 	spec = withoutBlend(spec)
 	spec.Network = flat.Blend{Network: spec.Network, Wall: spec.Flat, Mixture: ReweighMixture(m, blending), Blending: blending}

@@ -47,8 +47,11 @@ func ReweighMixture(m *Model, blending flat.Blending) BlendMixture {
 
 // CheckBlending returns an error if a stored blending is not one of the model's mixture.
 func CheckBlending(m *Model, blending flat.Blending) error {
-	if got, want := len(blending.LogFactors), len(ListBlendWeights(m)); blending.LogFactors != nil && (got != want || got == 0) {
-		return fmt.Errorf("blend.log_factors of the evaluation: %d numbers, want %d, one for each component of the mixture: delete the evaluation, and evaluate again", got, want)
+	if blending.LogFactors == nil {
+		return nil
+	}
+	if got, want := len(blending.LogFactors), len(ListBlendWeights(m)); got != want || got == 0 {
+		return fmt.Errorf("blend.log_factors: %d numbers, want %d, one for each component of the mixture: delete the run's evaluation.json, and evaluate again", got, want)
 	}
 	return nil
 }

@@ -62,8 +62,8 @@ func (tf tailsFitter) describe(blending *flat.Blending) tails.Model {
 		Domain: m.domain, Coordinates: m.coordinates, Mixture: m.fittedMixture(), Spread: m.Gaussian, Rows: m.TrainingRows()}
 }
 
-// fit returns the tails for some weights of the network alone, or with a blending for their blend. They are nil if none apply, and for a network
-// that only XLA can evaluate, which keeps the energy of its chains.
+// fit returns the tails for some weights of the network alone, or with a blending for their blend. They are nil if none apply, and for a
+// network that only XLA can evaluate, which keeps the energy of its chains.
 func (tf tailsFitter) fit(theta []float32, blending *flat.Blending) (*tails.Tails, error) {
 	if !tf.apply() {
 		return nil, nil

@@ -50,7 +50,8 @@ type gapDensity struct {
 	isForMeans bool // see [effort]
 
 	given students.Parameters // all components of the proposal, given the known cells
-	// blended is the same with the factors of a blend and the integral 1, as far as that needs it; nil for other models. logKnown is what its logarithm lacks.
+	// blended is the same with the factors of a blend and the integral 1, as far as that needs it; nil for other models.
+	// logKnown is what its logarithm lacks.
 	blended  *students.Mixture
 	logKnown float64
 

@@ -122,8 +122,9 @@ func (w *weigher) drawKey() programs.Input {
 
 // buildDraws builds the table of [weigher.readTable].
 //
-// Most of the time would go into log q of draws without weight. The term of a draw's own component gives an upper bound of its weight, but for the factors. So
-// thinning chooses one draw of each group by these bounds, and gives it the group's mean bound times its own weight over its own bound.
+// Most of the time would go into log q of draws without weight. The term of a draw's own component gives an upper bound of its weight, but for
+// the factors. So thinning chooses one draw of each group by these bounds, and gives it the group's mean bound times its own weight
+// over its own bound.
 func (w *weigher) buildDraws(n programs.Nodes, isThinned bool) *Node {
 	groups, rank := w.rows/students.GroupSize, w.drawer().Rank()
 	random := samplers.NewSource(n["key"], dtypes.Float32, samplers.NormalCount(w.rows, rank)+groups)
