@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"sort"
 
 	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
@@ -29,16 +31,24 @@ const (
 	betaSteps = 100
 	// blendDraws is the number of draws of the mixture, and the most held-out rows that choose.
 	blendDraws = 20_000
+	// The final choice makes further rounds of these while they are too few, up to maxBlendRounds, or maxBlendNumbers in all their states.
+	maxBlendRounds, maxBlendNumbers = 8, 1 << 25
 )
 
 // blendSample has draws that measure blends by importance sampling.
 type blendSample struct {
-	x       []float32 // [n·dim]
-	logQ    []float64 // [n]
-	v       []float64 // V, [n]
-	logBase []float64 // log q minus the normalised log density of the draws, [n]
-	stdErr  float64   // of that normalisation
-	doubt   string    // why it is not reliable; "" if it is
+	x          []float32 // [n·dim]
+	logQ       []float64 // [n]
+	components []int     // of q, [n]; nil for other draws
+	v          []float64 // V, [n]
+	logBase    []float64 // log q minus the normalised log density of the draws, [n]
+	stdErr     float64   // of that normalisation
+	doubt      string    // why it is not reliable; "" if it is
+}
+
+func (s *blendSample) add(more *blendSample) {
+	s.x, s.logQ, s.components = append(s.x, more.x...), append(s.logQ, more.logQ...), append(s.components, more.components...)
+	s.v, s.logBase = append(s.v, more.v...), append(s.logBase, more.logBase...)
 }
 
 // weigh returns the weights of the draws for the blend with a β. Their mean is its Z.
@@ -51,10 +61,23 @@ func (s *blendSample) logWeights(beta float64) []float64 {
 }
 
 // fitBeta returns the likeliest β for rows with a mean of V, in steps of 1/betaSteps, and at most maxSteps.
+//
+// Where a few draws have all weight, the mean of V stops falling, and β would be far too high. So a Newton step from the last β that
+// enough draws measure goes the rest of the way.
 func (s *blendSample) fitBeta(meanV float64, maxSteps int) (steps int) {
-	return sort.Search(maxSteps, func(k int) bool { // The slope between two steps says which is likelier.
-		return floats.Dot(s.weigh((float64(k)+0.5)/betaSteps).Shares, s.v) <= meanV
+	weighAfter := func(k int) importance.Weights { return s.weigh(max(0, float64(k)+0.5) / betaSteps) }
+	steps = sort.Search(maxSteps, func(k int) bool { // The slope between two steps says which is likelier.
+		weights := weighAfter(k)
+		return weights.ESS < weighing.MinESS || floats.Dot(weights.Shares, s.v) <= meanV
 	})
+	if weighAfter(steps).ESS >= weighing.MinESS {
+		return steps
+	}
+	mean, variance := stat.PopMeanVariance(s.v, weighAfter(steps-1).Shares)
+	if mean <= meanV {
+		return steps
+	}
+	return int(min(float64(maxSteps), float64(steps)+betaSteps*(mean-meanV)/variance))
 }
 
 // describe returns the blend with a β, and its log Z over the states by these draws.
@@ -91,7 +114,7 @@ func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine
 		return nil, err
 	}
 	meanV, _ := averageV(atRows, mixture)
-	sample, err := weighDraws(l, model.DrawMixtureOfBlend(e.Model, blendDraws))
+	sample, err := e.drawEnough(ctx, l, meanV)
 	if err != nil {
 		return nil, err
 	}
@@ -100,15 +123,29 @@ func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine
 	}
 	for maxSteps := betaSteps; ; {
 		steps := sample.fitBeta(meanV, maxSteps)
-		blending, withFactors, err := e.keepShares(ctx, l, sample, float64(steps)/betaSteps)
-		if err != nil {
-			return nil, err
-		}
+		blending, withFactors := e.keepShares(sample, float64(steps)/betaSteps)
 		if isMissing, err := e.missesFarMass(ctx, b, w, blending, withFactors); err != nil || !isMissing {
 			return e.reportBlend(withFactors, blending), err
 		}
 		maxSteps = steps / 2 // The mass of a spurious minimum falls exponentially with β.
 	}
+}
+
+// drawEnough returns rounds of draws of the mixture, until these measure the blend of rows with a mean of V, and the shares of its components.
+func (e Evaluator) drawEnough(ctx context.Context, l engine.Learner, meanV float64) (*blendSample, error) {
+	all := &blendSample{}
+	for round := range max(1, min(maxBlendRounds, maxBlendNumbers/(blendDraws*e.Data.Dim))) {
+		more, err := weighDraws(l, model.DrawMixtureOfBlend(e.Model, blendDraws, round))
+		if err = cmp.Or(err, ctx.Err()); err != nil || len(more.v) == 0 {
+			return all, err
+		}
+		all.add(more)
+		beta := float64(all.fitBeta(meanV, betaSteps)) / betaSteps
+		if _, _, noise := all.estimateExcess(beta); all.weigh(beta).ESS >= weighing.MinESS && noise <= toleratedNoise {
+			break
+		}
+	}
+	return all, nil
 }
 
 // averageV returns the winsorised mean of V over rows with the energies of the network and those of the mixture, and its standard error.
@@ -151,7 +188,7 @@ func (w weighted) winsorise() weighted {
 // weighDraws returns draws of the mixture with V under the network of l.
 func weighDraws(l engine.Learner, draws *model.BlendDraws) (*blendSample, error) {
 	v, err := measureV(l, draws.X, draws.LogQ)
-	return &blendSample{x: draws.X, logQ: draws.LogQ, v: v, logBase: slices.Repeat([]float64{draws.LogFactor}, len(v))}, err
+	return &blendSample{x: draws.X, logQ: draws.LogQ, components: draws.Components, v: v, logBase: slices.Repeat([]float64{draws.LogFactor}, len(v))}, err
 }
 
 // measureV returns V at states x [n·dim] with log q [n], under the network of l.

@@ -30,7 +30,7 @@ func (e Evaluator) addBlendLikelihood(ev *Evaluation, l engine.Learner) error {
 // is needed. The gains over the mixture are winsorised as they are for β: one row beyond the wall would otherwise favour the first weights.
 func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, error) {
 	if m.blendDraws == nil {
-		m.blendDraws = model.DrawMixtureOfBlend(e.Model, blendDraws)
+		m.blendDraws = model.DrawMixtureOfBlend(e.Model, blendDraws, 0)
 	}
 	sample, err := weighDraws(l, m.blendDraws)
 	if err != nil || len(sample.v) == 0 {

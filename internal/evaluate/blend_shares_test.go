@@ -2,13 +2,13 @@ package evaluate
 
 import (
 	"encoding/json"
+	"maps"
 	"math"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gomlx/gomlx/core/graph"
-	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
@@ -108,22 +108,21 @@ func TestValidationRowsThatAgreeWithTheNetworkKeepItsShares(t *testing.T) {
 }
 
 func TestExcessIsToldFromNoise(t *testing.T) {
-	const components, draws, spread = 400, 200, 1
-	stream, shares := rng.New(1, rng.Evaluate, 0, 0), slices.Repeat([]float64{1}, components)
-	logWeights := make([][]float64, components)
-	for k := range logWeights {
-		logWeights[k] = stream.Normals(draws)
-		floats.AddConst(spread*float64(k%2*2-1), logWeights[k])
+	const components, draws, beta = 400, 200, 0.5
+	s := &blendSample{}
+	for i, logWeight := range rng.New(1, rng.Evaluate, 0, 0).Normals(components * draws) {
+		s.v, s.components = append(s.v, -(logWeight+float64(i%2*2))/beta), append(s.components, i%components)
 	}
-	// The mean of n lognormal weights has the relative variance (e − 1)/n.
-	_, signal, noise := estimateExcess(logWeights, shares)
-	if want := (math.E - 1) / draws; math.Abs(signal-spread*spread) > 0.05 || math.Abs(noise/want-1) > 0.3 {
-		t.Errorf("signal %g and noise %g, want %d and %g", signal, noise, spread*spread, want)
+	// The log Z of every second component is 2 higher. The mean of n lognormal weights has the relative variance (e − 1)/n.
+	_, signal, noise := s.estimateExcess(beta)
+	if want := (math.E - 1) / draws; math.Abs(signal-1) > 0.05 || math.Abs(noise/want-1) > 0.3 {
+		t.Errorf("signal %g and noise %g, want 1 and %g", signal, noise, want)
 	}
 
-	// The network rejects the first component, and the second has no draw within the bounds.
-	excess, _, _ := estimateExcess([][]float64{{-1e4, -1e6}, nil, {0, 0}, {0, 0}, {0, 0}, {0, 0}}, shares[:6])
-	if want := []float64{-maxDeficit * 0.8, 0, 1, 1, 1, 1}; !floats.EqualApprox(excess, want, 1e-9) {
-		t.Errorf("%v, want %v", excess, want)
+	// The network rejects the first component, and the second has too few draws.
+	s = &blendSample{v: []float64{1e4, 1e6, -9, 0, 0, 0, 0, 0, 0}, components: []int{0, 0, 1, 2, 2, 3, 3, 4, 4}}
+	const share = maxDeficit / 4.0
+	if excess, _, _ := s.estimateExcess(beta); !maps.Equal(excess, map[int]float64{0: -3 * share, 2: share, 3: share, 4: share}) {
+		t.Errorf("%v, want the first component %d below the last three", excess, maxDeficit)
 	}
 }

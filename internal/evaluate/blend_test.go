@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	. "github.com/gomlx/gomlx/core/graph"
+	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
@@ -34,6 +35,18 @@ func TestBetaGivesTheBlendTheVarianceOfTheRows(t *testing.T) {
 		weights := s.weigh(tc.beta)
 		if want := tc.beta*logRoot - math.Log(1+3*tc.beta)/2; math.Abs(weights.LogZ-want) > 4*weights.LogZError()+1e-9 {
 			t.Errorf("β = %g: log Z %g, want %g", tc.beta, weights.LogZ, want)
+		}
+	}
+}
+
+// If V is normal with the variance σ² under q, its mean under the blend is −βσ². No draw comes near that for βσ = 6.
+func TestBetaIsFoundBeyondTheDraws(t *testing.T) {
+	const sigma, beta = 15, 0.4
+	for seed := range uint64(10) {
+		s := &blendSample{v: rng.New(seed, rng.Evaluate, 0, 0).Normals(blendDraws), logBase: make([]float64, blendDraws)}
+		floats.Scale(sigma, s.v)
+		if got := float64(s.fitBeta(-beta*sigma*sigma, betaSteps)) / betaSteps; math.Abs(got-beta) > beta/2 { // That keeps three quarters of the gain.
+			t.Errorf("seed %d: β = %g, want %g", seed, got, beta)
 		}
 	}
 }

@@ -168,7 +168,7 @@ func (st studentMixtures) fitLarge(noise float64, device em.Device) (*students.M
 	large = st.ofStates(large)
 	inside := 1.0
 	if m.bounds().HasBounds() {
-		states := m.drawInside(large, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 0), domain.CountedDraws)
+		states, _ := m.drawInside(large, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 0), domain.CountedDraws)
 		inside = float64(max(1, len(states)/m.Data.Dim)) / domain.CountedDraws
 	}
 	return large.Scale(-math.Log(inside) - m.coordinates.LogVolume()), nil

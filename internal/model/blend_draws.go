@@ -23,8 +23,8 @@ type BlendMixture interface {
 	models.Density
 	// LogDensities returns log q at states [n·dim], [n].
 	LogDensities(states []float64) []float64
-	// Draw returns the coordinates of n draws, which may lie beyond a bound, and a lower bound of log q at each.
-	Draw(stream *rng.Stream, n int) (draws, lowerLogs []float64)
+	// Draw returns the coordinates of n draws, which may lie beyond a bound, and their components, [n].
+	Draw(stream *rng.Stream, n int) (draws []float64, components []int)
 	// LogMass returns the logarithm of the integral over all values of the coordinates.
 	LogMass() float64
 }
@@ -50,18 +50,18 @@ func CheckBlending(m *Model, blending flat.Blending) error {
 	if blending.LogFactors == nil {
 		return nil
 	}
-	if got, want := len(blending.LogFactors), len(ListBlendWeights(m)); got != want || got == 0 {
+	if got, want := len(blending.LogFactors), CountBlendComponents(m); got != want || got == 0 {
 		return fmt.Errorf("blend.log_factors: %d numbers, want %d, one for each component of the mixture: delete the run's evaluation.json, and evaluate again", got, want)
 	}
 	return nil
 }
 
-// ListBlendWeights returns the log weights of the components that factors can reweigh, [K]; nil for a blend of an earlier version.
-func ListBlendWeights(m *Model) []float64 {
+// CountBlendComponents returns the number of those that factors can reweigh; 0 for a blend of an earlier version.
+func CountBlendComponents(m *Model) int {
 	if large := m.studentMixtures().largeMixture(); large != nil {
-		return large.LogWeights
+		return large.Components()
 	}
-	return nil
+	return 0
 }
 
 // smallMixture is q of a blend of an earlier version, which had no large mixture.
@@ -79,33 +79,30 @@ func (s smallMixture) LogMass() float64 { return 0 }
 
 func (s smallMixture) LogDensities(states []float64) []float64 { return s.logs(states) }
 
-func (s smallMixture) Draw(stream *rng.Stream, n int) (draws, logs []float64) {
+// Draw takes the mixture for one component.
+func (s smallMixture) Draw(stream *rng.Stream, n int) (draws []float64, components []int) {
 	draws = make([]float64, n*s.q.Dim())
 	for draw := range slices.Chunk(draws, s.q.Dim()) {
 		s.q.Draw(stream.Float64, stream.Normal, draw)
 	}
-	return draws, s.LogDensities(draws)
+	return draws, make([]int, n)
 }
 
-// drawInside returns those of n draws of a mixture that lie within the model's bounds, as states that float32 holds exactly.
-func (m *Model) drawInside(q BlendMixture, stream *rng.Stream, n int) []float64 {
-	draws, _ := q.Draw(stream, n)
-	return m.embedInside(draws)
-}
-
-// embedInside is drawInside for the coordinates of given draws.
-func (m *Model) embedInside(draws []float64) (states []float64) {
+// drawInside returns those of n draws of a mixture that lie within the model's bounds, as states that float32 holds exactly, and their
+// components.
+func (m *Model) drawInside(q BlendMixture, stream *rng.Stream, n int) (states []float64, components []int) {
+	draws, ofAll := q.Draw(stream, n)
 	draws = backend.Single(m.coordinates.Embed(draws))
 	bounds := m.bounds()
 	if !bounds.HasBounds() {
-		return draws
+		return draws, ofAll
 	}
-	for state := range slices.Chunk(draws, m.Data.Dim) {
-		if bounds.Outside(state) < 0 {
-			states = append(states, state...)
+	for i, k := range ofAll {
+		if state := draws[i*m.Data.Dim:][:m.Data.Dim]; bounds.Outside(state) < 0 {
+			states, components = append(states, state...), append(components, k)
 		}
 	}
-	return states
+	return states, components
 }
 
 // blendMemos have what the checks of a training, the choice of β and the evaluation would each compute again.
@@ -128,32 +125,20 @@ func RememberFarMass(m *Model, theta []float32, settings string, search func() (
 
 // BlendDraws has those of some draws of a blend's mixture that lie within the model's bounds.
 type BlendDraws struct {
-	X    []float32 // [n·dim]
-	LogQ []float64 // [n]
+	X          []float32 // [n·dim]
+	LogQ       []float64 // [n]
+	Components []int     // [n]
 	// LogFactor is log q less the normalised log density of these draws: 0 but for the error of q's normalisation.
 	LogFactor float64
 }
 
-// DrawMixtureOfBlend makes n draws, which are the same in every call.
-func DrawMixtureOfBlend(m *Model, n int) *BlendDraws {
+// DrawMixtureOfBlend makes n draws, which are the same in every call for a round, from 0.
+func DrawMixtureOfBlend(m *Model, n, round int) *BlendDraws {
 	q := MixtureOfBlend(m)
-	states := m.drawInside(q, rng.New(m.Config.Seed, rng.Evaluate, blendStream, 1), n)
-	d := &BlendDraws{X: backend.To32(states), LogQ: EvaluateMixtureOfBlend(m, states)}
+	states, components := m.drawInside(q, rng.New(m.Config.Seed, rng.Evaluate, blendStream, uint32(1+round)), n)
+	d := &BlendDraws{X: backend.To32(states), LogQ: EvaluateMixtureOfBlend(m, states), Components: components}
 	d.LogFactor = math.Log(float64(len(d.LogQ))/float64(n)) + m.measureLogMass(q)
 	return d
-}
-
-// DrawComponentsOfBlend makes about n draws of the large mixture, equally many of each component, and returns those within the bounds with
-// the number that each component has, [K]. They are in the order of the components, and each round has others.
-func DrawComponentsOfBlend(m *Model, n, round int) (_ *BlendDraws, counts []int) {
-	q := m.studentMixtures().largeMixture()
-	each := max(1, n/q.Components())
-	var states []float64
-	for draws := range slices.Chunk(q.DrawEach(rng.New(m.Config.Seed, rng.Evaluate, blendStream, uint32(2+round)), each), each*len(q.Columns)) {
-		inside := m.embedInside(draws)
-		states, counts = append(states, inside...), append(counts, len(inside)/m.Data.Dim)
-	}
-	return &BlendDraws{X: backend.To32(states), LogQ: q.LogDensities(states)}, counts
 }
 
 // measureLogMass returns the logarithm of the integral of a mixture over the subspace, without any bounds.

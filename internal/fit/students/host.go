@@ -131,10 +131,11 @@ func (q *Mixture) logTerm(k int, square float32) float64 {
 	return q.peaks[k] - em.StudentLogDecay(float64(square), q.Degrees[k], len(q.Columns))
 }
 
-// Draw returns the coordinates of n independent draws, [n·rank], in the order of their components. logOwn has the term of each draw's own
-// component, [n], which is a lower bound of its log density and takes no time.
-func (q *Mixture) Draw(stream *rng.Stream, n int) (draws, logOwn []float64) {
-	return q.drawFrom(stream, importance.Multinomial(stream, q.shares(), n))
+// Draw returns the coordinates of n independent draws, [n·rank], and their components, [n], which ascend.
+func (q *Mixture) Draw(stream *rng.Stream, n int) (draws []float64, components []int) {
+	components = importance.Multinomial(stream, q.shares(), n)
+	slices.Sort(components)
+	return q.drawFrom(stream, components), components
 }
 
 // DrawMirrored returns the coordinates of n draws, rounded up to pairs. Each has the distribution of the mixture, but they are not
@@ -142,7 +143,7 @@ func (q *Mixture) Draw(stream *rng.Stream, n int) (draws, logOwn []float64) {
 func (q *Mixture) DrawMirrored(stream *rng.Stream, n int) []float64 {
 	rank, components := len(q.Columns), importance.Systematic(q.shares(), (n+1)/2, stream.Float64())
 	slices.Sort(components)
-	draws, _ := q.drawFrom(stream, components)
+	draws := q.drawFrom(stream, components)
 	for i, k := range components {
 		for j, mean := range q.mean(k) {
 			draws = append(draws, mean+(mean-draws[i*rank+j]))
@@ -151,14 +152,8 @@ func (q *Mixture) DrawMirrored(stream *rng.Stream, n int) []float64 {
 	return draws
 }
 
-// DrawEach returns the coordinates of n independent draws of each component, one component after the other, [K·n·rank].
-func (q *Mixture) DrawEach(stream *rng.Stream, n int) []float64 {
-	draws, _ := q.drawFrom(stream, slices.Repeat(rng.Indices(q.Components()), n))
-	return draws
-}
-
-// drawFrom is [Mixture.Draw] with a given component for each draw.
-func (q *Mixture) drawFrom(stream *rng.Stream, components []int) (draws, logOwn []float64) {
+// drawFrom is [Mixture.Draw] with given components, which ascend.
+func (q *Mixture) drawFrom(stream *rng.Stream, components []int) (draws []float64) {
 	rank, n := len(q.Columns), len(components)
 	counts := make([]int, q.Components())
 	for _, k := range components {
@@ -172,12 +167,9 @@ func (q *Mixture) drawFrom(stream *rng.Stream, components []int) (draws, logOwn 
 		standard := make([]float32, counts[k]*rank)
 		for z := range slices.Chunk(standard, rank) {
 			spread := math.Sqrt(q.Degrees[k] / (2 * drawGamma(stream, q.Degrees[k]/2)))
-			square := 0.0
 			for j := range z {
 				z[j] = float32(spread * stream.Normal())
-				square += float64(z[j] * z[j])
 			}
-			logOwn = append(logOwn, q.peaks[k]-em.StudentLogDecay(square, q.Degrees[k], rank))
 		}
 		apart, mean := make([]float32, len(standard)), q.mean(k)
 		colour(apart, standard)
@@ -187,7 +179,7 @@ func (q *Mixture) drawFrom(stream *rng.Stream, components []int) (draws, logOwn 
 			}
 		}
 	}
-	return draws, logOwn
+	return draws
 }
 
 // drawGamma draws from the gamma distribution with the scale 1 (Marsaglia and Tsang 2000).

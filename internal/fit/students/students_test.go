@@ -113,7 +113,7 @@ func TestTheGraphOfALargeMixtureAgreesWithTheHost(t *testing.T) {
 // A linear function of a Student vector has a Student distribution with the same degrees of freedom.
 func TestDrawsFollowTheDensity(t *testing.T) {
 	for name, q := range newExamples() {
-		draws, logOwn := q.Draw(rng.New(1, rng.Sample, 0, 0), 20_000)
+		draws, components := q.Draw(rng.New(1, rng.Sample, 0, 0), 20_000)
 		along := mat.NewVecDense(2, []float64{1, -2})
 		var values []float64
 		for u := range slices.Chunk(draws, 2) {
@@ -127,8 +127,8 @@ func TestDrawsFollowTheDensity(t *testing.T) {
 		if p < 0.001 {
 			t.Errorf("%s: p = %.2g", name, p)
 		}
-		if q.Dim == 2 && floats.Max(floats.SubTo(logOwn, logOwn, q.LogDensities(draws))) > 1e-3 {
-			t.Errorf("%s: a lower bound is %g above log q", name, floats.Max(logOwn))
+		if _, p := diagnostics.KolmogorovSmirnov(values[:slices.Index(components, 1)], marginals[0].CDF); p < 0.001 || !slices.IsSorted(components) {
+			t.Errorf("%s: p = %.2g for the draws of the first component, which must come first", name, p)
 		}
 	}
 }
