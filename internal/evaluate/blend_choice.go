@@ -90,7 +90,8 @@ func (s *blendSample) describe(beta float64) *Blend {
 	return blend
 }
 
-// reportBlend is describe with the log Z that users get, for draws that [Evaluator.applyFactors] has given the factors. The checks of a training need only differences, which a heavy tail hardly changes.
+// reportBlend is describe with the log Z that users get, for draws that [Evaluator.applyFactors] has given the factors.
+// The checks of a training need only differences, which a heavy tail hardly changes.
 func (e Evaluator) reportBlend(s *blendSample, blending flat.Blending) *Blend {
 	blend := s.describe(blending.Beta)
 	blend.LogFactors, blend.LogZ = blending.LogFactors, new(blend.stateLogZ+model.LogZOffset(e.Model))
