@@ -48,16 +48,16 @@ type Blend struct {
 	stateLogZ, logZError float64 // over the scaled rows; not stored
 }
 
-func (b *Blend) blending() flat.Blending {
+func (b *Blend) extractBlending() flat.Blending {
 	return flat.Blending{Beta: b.Beta, LogFactors: b.LogFactors}
 }
 
 // WithBlend returns a copy of the model that knows the blend of its weights, see [model.WithBlending]; an error if that is of another mixture.
 func WithBlend(m *model.Model, known *Blend) (*model.Model, error) {
-	if err := model.CheckBlending(m, known.blending()); err != nil {
+	if err := model.CheckBlending(m, known.extractBlending()); err != nil {
 		return nil, err
 	}
-	return model.WithBlending(m, known.blending()), nil
+	return model.WithBlending(m, known.extractBlending()), nil
 }
 
 // IsOfBlend reports whether an evaluation is that of a blend, and not of a network alone.
@@ -122,7 +122,7 @@ func (e Evaluator) compareBlend(ctx context.Context, b *backend.Backend, ev *Eva
 		return err
 	}
 	if blend.Doubt != "" {
-		byLadder, err := e.reweighSamples(ev, l, blend.blending())
+		byLadder, err := e.reweighSamples(ev, l, blend.extractBlending())
 		if err != nil {
 			return err
 		}
@@ -132,7 +132,7 @@ func (e Evaluator) compareBlend(ctx context.Context, b *backend.Backend, ev *Eva
 	if err != nil {
 		return err
 	}
-	nlls, err := e.rowEnergies(model.BlendLearner(e.Model, l, blend.blending()), e.Test, e.Test.N())
+	nlls, err := e.rowEnergies(model.BlendLearner(e.Model, l, blend.extractBlending()), e.Test, e.Test.N())
 	if err != nil {
 		return err
 	}

@@ -52,6 +52,9 @@ func (e Evaluator) keepShares(s *blendSample, beta float64) (flat.Blending, *ble
 // estimateExcess returns each log Zₖ less their mean, for the components with two draws or more; nothing if no factors can act. It divides
 // their variance into signal and noise by comparing the halves of the draws, since heavy weights belie a standard error.
 func (s *blendSample) estimateExcess(beta float64) (excess map[int]float64, signal, noise float64) {
+	if beta == 0 || beta == 1 {
+		return nil, 0, 0
+	}
 	logWeights := make([][]float64, slices.Max(s.components)+1)
 	for i, k := range s.components {
 		logWeights[k] = append(logWeights[k], -beta*s.v[i])
@@ -63,7 +66,7 @@ func (s *blendSample) estimateExcess(beta float64) (excess map[int]float64, sign
 			measured, logZ, counts = append(measured, k), append(logZ, importance.LogMean(own)), append(counts, float64(len(own)))
 		}
 	}
-	if beta == 0 || beta == 1 || len(measured) < 2 {
+	if len(measured) < 2 {
 		return nil, 0, 0
 	}
 	floor := stats.Median(logZ) - maxDeficit

@@ -116,7 +116,7 @@ backend: {kind: KIND}
 		t.Fatal(err)
 	}
 	ofNetwork, _ := network.mean()
-	ofMixture := -stat.Mean(model.ReweighMixture(m, blend.blending()).LogDensities(e.Test.Rows), nil)
+	ofMixture := -stat.Mean(model.ReweighMixture(m, blend.extractBlending()).LogDensities(e.Test.Rows), nil)
 	t.Logf("β %g, log Z %.3f ± %.3f, the mixture is behind by %.3f", blend.Beta, *blend.LogZ, blend.logZError, ofMixture-ofNetwork)
 	return blend, (1-blend.Beta)*(ofMixture-ofNetwork) + *blend.LogZ, e, l
 }
@@ -155,7 +155,7 @@ func TestTheBlendHasNoMassInASpuriousMinimum(t *testing.T) {
 	blend, _, e, _ := chooseForWaves(t, w, func(train *datasets.Dataset) { train.Rows[0] = 20 }) // The outlier moves the wall beyond the well.
 	bottom := []float64{wellAt, wellAt, math.Sin(2 * wellAt), math.Sin(2 * wellAt)}
 	ofNetwork := wellAt*wellAt + 2*math.Log(2*math.Pi*waveWidth) - w.depth
-	logDensity := -blend.Beta*ofNetwork + (1-blend.Beta)*model.ReweighMixture(e.Model, blend.blending()).LogDensities(bottom)[0] - *blend.LogZ
+	logDensity := -blend.Beta*ofNetwork + (1-blend.Beta)*model.ReweighMixture(e.Model, blend.extractBlending()).LogDensities(bottom)[0] - *blend.LogZ
 	if blend.Beta == 0 || logDensity > 0 { // The well is narrower than a unit cube.
 		t.Errorf("β = %g gives the well a log density of %g, want a blend without mass there", blend.Beta, logDensity)
 	}
@@ -166,7 +166,7 @@ func TestSamplesOfTheNetworkMeasureABlendThatIsFarFromTheMixture(t *testing.T) {
 	w := waves{pairs: 2}
 	blend, _, e, l := chooseForWaves(t, w, func(*datasets.Dataset) {})
 	ev := &Evaluation{NLL: new(0.0), LogZ: new(0.0), samples: &model.Samples{X: backend.To32(w.draw(20_000, 3).Rows)}}
-	again, err := e.reweighSamples(ev, l, blend.blending())
+	again, err := e.reweighSamples(ev, l, blend.extractBlending())
 	if err != nil || again.Doubt != "" {
 		t.Fatalf("%+v, %v", again, err)
 	}

@@ -166,7 +166,7 @@ func (q *Mixture) drawFrom(stream *rng.Stream, components []int) (draws []float6
 		}
 		standard := make([]float32, counts[k]*rank)
 		for z := range slices.Chunk(standard, rank) {
-			spread := math.Sqrt(q.Degrees[k] / (2 * drawGamma(stream, q.Degrees[k]/2)))
+			spread := q.drawSpread(stream, k)
 			for j := range z {
 				z[j] = float32(spread * stream.Normal())
 			}
