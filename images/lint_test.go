@@ -178,7 +178,7 @@ func TestLintRefuses(t *testing.T) {
 // TestImagesAreBuiltByTheProgram checks the important steps of each image.
 func TestImagesAreBuiltByTheProgram(t *testing.T) {
 	text := read(t, "Containerfile")
-	for _, want := range []string{"backend install cpu --dir", "backend install cuda13 --dir", "GOFLAGS=-trimpath", "go mod verify", "CGO_ENABLED=0 go build", "LD_LIBRARY_PATH=/usr/local/nvidia/lib64"} {
+	for _, want := range []string{"backend install cpu --dir", "backend install cuda13 --dir", "GOFLAGS=-trimpath", "go mod verify", "CGO_ENABLED=0 go build", "LD_LIBRARY_PATH=/usr/local/nvidia/lib64:/usr/local/lib/go-xla/nvidia/cu13/lib "} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q", want)
 		}

@@ -33,6 +33,7 @@ from typing import Any
 ROOT = Path(__file__).resolve().parent.parent
 MODULE = "github.com/kelvin-ebm/kelvin"
 # The exporter of PyTorch 2.6 refuses names in dynamic_shapes, and that of 2.7 imports onnxscript._framework_apis.torch_2_7.
+EARLIEST_JAX = "0.8.3"  # whose plugin for CUDA has compiled Kelvin's programs
 TORCH_EXTRA = ("torch>=2.7", "onnx", "onnxscript>=0.2.2")
 PROGRAMS = ("coordinator", "replica")
 ENTRY_POINTS = b"""[console_scripts]
@@ -178,13 +179,20 @@ def metadata(to: Platform) -> str:
         "Provides-Extra: pandas",
         'Requires-Dist: pandas>=2; extra == "pandas"',
         # JAX's own extras keep the plugin at the version of jaxlib, which rejects any other.
-        "Provides-Extra: cuda13",
-        f'Requires-Dist: jax[cuda13]>={pinned("cuda13")}; extra == "cuda13"',
-        "Provides-Extra: cuda12",
-        f'Requires-Dist: jax[cuda12]>={pinned("cuda12")}; extra == "cuda12"',
+        *describe_cuda_extra("cuda13"),
+        *describe_cuda_extra("cuda12"),
         "Description-Content-Type: text/markdown",
     ]
     return "\n".join(lines) + "\n\n" + (ROOT / "python/README.md").read_text(encoding="utf-8")
+
+
+def describe_cuda_extra(flavor: str) -> list[str]:
+    """The pinned JAX needs Python 3.12, so an earlier Python gets the last JAX that it can have."""
+    return [
+        f"Provides-Extra: {flavor}",
+        f'Requires-Dist: jax[{flavor}]>={pinned(flavor)}; python_version >= "3.12" and extra == "{flavor}"',
+        f'Requires-Dist: jax[{flavor}]>={EARLIEST_JAX}; python_version < "3.12" and extra == "{flavor}"',
+    ]
 
 
 def write_wheel(to: Platform, folder: Path, programs: list[Path]) -> Path:
