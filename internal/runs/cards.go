@@ -123,3 +123,10 @@ func (r *run) leaveBadCard(ctx context.Context) error {
 func (r *run) noteOfCards(warning bool, format string, args ...any) {
 	r.cards = append(r.cards, runlog.Note{Code: "gpus", Text: fmt.Sprintf(format, args...), Warning: warning})
 }
+
+// tellDeviceTime tells programs for how long a run on a GPU has compiled, and has waited for the card of its backend.
+func (r *run) tellDeviceTime() {
+	if waits := r.backend.Waits(); waits != nil {
+		r.opts.Events.Tell("device", map[string]float64{"compiling": r.backend.Compilations().Busy().Seconds(), "waiting": waits.Busy().Seconds()})
+	}
+}

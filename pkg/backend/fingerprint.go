@@ -19,7 +19,7 @@ type Fingerprint struct {
 	Plugin  string `json:"plugin"`  // name and version of the software that computes
 	Device  string `json:"device"`  // architecture and instruction sets of the CPU, or the GPU's model; empty for go, which gives the same bits on every processor
 	Threads int    `json:"threads"` // of XLA's CPU thread pool; 0 for go, whose bits do not depend on them
-	Flags   string `json:"flags"`   // of XLA and its client, without those that are only paths of files
+	Flags   string `json:"flags"`   // of XLA and its client, without those that change no program
 	// Revision of the project's own programs. It increases when a change to them changes bits. Revision 1 was not recorded.
 	Revision int `json:"revision"`
 	// Chains is the fingerprint of the backend that runs the Markov chains; "" if it is this one.
@@ -93,7 +93,7 @@ func newFingerprint(b *Backend, p Plugin) Fingerprint {
 	}
 	for _, flag := range strings.Fields(os.Getenv("XLA_FLAGS")) {
 		name := strings.TrimLeft(flag, "-")
-		if !strings.HasPrefix(name, "xla_dump") && !strings.HasPrefix(name, "xla_gpu_cuda_data_dir") {
+		if !strings.HasPrefix(name, "xla_dump") && !strings.HasPrefix(name, cudaFolder) && !strings.HasPrefix(name, compilerThreads) {
 			flags = append(flags, flag)
 		}
 	}

@@ -14,6 +14,7 @@ type Activity struct {
 	mu      sync.Mutex
 	running int
 	changed time.Time
+	busy    time.Duration // up to changed
 }
 
 // Begin records a piece of work until end is called.
@@ -28,8 +29,22 @@ func (t *Activity) add(n int) {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	now := Now()
+	if t.running > 0 {
+		t.busy += now.Sub(t.changed)
+	}
 	t.running += n
-	t.changed = Now()
+	t.changed = now
+}
+
+// Busy returns for how long any work has run, up to the last time at which a piece began or ended.
+func (t *Activity) Busy() time.Duration {
+	if t == nil {
+		return 0
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.busy
 }
 
 // State reports whether work is running, and when a piece last began or ended, by [runclock.Now]; that is the zero time if none has.

@@ -200,7 +200,7 @@ def record(name: str, env: dict[str, str]) -> Recording:
             record_blend(Path(out, "run"), folder, env)
     calls = [(what, int(n), rest) for what, n, rest in (line.split(" ", 2) for line in next(folder.glob("calls.*")).read_text().splitlines())]
     flags = next(rest for what, _, rest in calls if what == "flags")
-    flags = " ".join(flag for flag in flags.split() if "cuda_data_dir" not in flag)
+    flags = " ".join(flag for flag in flags.split() if "cuda_data_dir" not in flag and "compilation_parallelism" not in flag)  # They differ between machines.
     ran = [program for what, _, program in calls if what == "execute"]
     if name == LARGE and not any(program.startswith("screen") for program in ran):
         sys.exit(f"gpu-compile: {name}: the fit has not used the card")
