@@ -125,6 +125,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		var chains *explore.Chains
 		if p.held[i] {
 			chains = g.newChains(place, spec.Pool/layout.Split)
+			chains.StatesStay = spec.Batch > 0 && g.alone && spec.noisy() == nil
 		}
 		g.shards = append(g.shards, chains)
 	}

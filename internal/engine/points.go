@@ -24,9 +24,19 @@ func AtPoints(ctx context.Context, b *backend.Backend, e models.Energy, theta []
 	return AtPointsAgain(ctx, b, nil, e, theta, x, gradients)
 }
 
-// sizeFactor is the ratio of the sizes of two programs of [AtPointsAgain]. A program runs up to half as many times before the next one takes
-// over, so that padding at most doubles the work of many points.
-const sizeFactor = 16
+// chooseChunk returns the points in a call of [AtPointsAgain] for n points, at most maxSize. There are few sizes, since each is a program.
+// On a CPU a program runs up to four times before the next one takes over, so that padding at most doubles the work. A GPU takes longer for
+// another call than for padding.
+func chooseChunk(b *backend.Backend, n, maxSize int) int {
+	size, factor, calls := 16, 8, 4
+	if b.Kind() == backend.CUDA {
+		size, factor, calls = 256, 16, 1
+	}
+	for size*calls < n && size < maxSize {
+		size *= factor
+	}
+	return min(size, maxSize)
+}
 
 // AtPointsAgain is [AtPoints] for repeated calls: compiled keeps the programs, which are few for any numbers of points. It must only be
 // used with this energy; nil keeps none.
@@ -52,9 +62,7 @@ func AtPointsAgain(ctx context.Context, b *backend.Backend, compiled *Programs, 
 		compiled = &Programs{}
 		defer compiled.Close()
 	} else if !models.IsCoupled(e) { // the next call has another number of points
-		for size = sizeFactor; size*sizeFactor/2 < n && size < maxSize; size *= sizeFactor {
-		}
-		size = min(size, maxSize)
+		size = chooseChunk(b, n, maxSize)
 	}
 	if len(theta) == 0 {
 		return atPoints[float64](ctx, b, compiled, e, []float64{0}, x, size, gradients) // inputs cannot be empty

@@ -7,7 +7,6 @@ import (
 	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
-	"github.com/kelvin-ebm/kelvin/internal/engine/explore"
 	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
 )
 
@@ -76,29 +75,6 @@ func (g *group) data(name string, kept **tensors.Tensor, values []float32, dims 
 
 // onOneDevice reports whether all chains and the parameters are on one device, from which a step takes its negatives.
 func (g *group) onOneDevice() bool { return g.alone && !g.shards[0].Apart() && g.spec.noisy() == nil }
-
-// ahead starts to compile the programs that are needed first, in parallel; each call waits only for its own program.
-func (g *group) ahead(step int) {
-	if g.asked || g.counting != nil {
-		return
-	}
-	g.asked = true
-	var first []programs.Program
-	for i, s := range g.heldShards() {
-		s.Ahead()
-		switch in := g.inputs(i, step, stepInput{}); {
-		case g.spec.Batch == 0 || !g.onAll && i != g.layout.Lead():
-		case g.onGPU() && g.joined(step):
-			learn := g.theta.Learn(0, 0, in)
-			first = append(first, s.Joined(0, explore.Draw{}, &learn))
-		case g.onAll || g.sync:
-			first = append(first, g.theta.Gradient(in))
-		default:
-			first = append(first, g.theta.Learn(0, 0, in))
-		}
-	}
-	g.theta.Device.Ahead(first...)
-}
 
 // negative has the position of a chain that is a negative of a step, before the sweep at the beginning of the step, and the shard that
 // learns from it.

@@ -225,10 +225,6 @@ func (t *Trainer) replaced(theta []float32, err error) error {
 	return err
 }
 
-// CompileAhead starts to compile the programs of the next step in the background, so that the caller can do other work meanwhile. The
-// trainer must have been started.
-func (t *Trainer) CompileAhead() { t.group.ahead(t.step) }
-
 // Close frees the device memory, and waits for the batch in preparation.
 func (t *Trainer) Close() {
 	_ = t.batches.wait() // no step needs it

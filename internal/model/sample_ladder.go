@@ -202,6 +202,24 @@ func (sm Sampler) LogZConfig(w Snapshot, seed uint64) (engine.SamplerConfig, err
 	return cfg, nil
 }
 
+// CompileLadderAhead lets the cores of a machine with a GPU compile the ladder that will evaluate a training, while that runs. It does nothing
+// for a model whose evaluation depends on what the training gives, such as a blend.
+func (sm Sampler) CompileLadderAhead(b *backend.Backend, t *engine.Trainer) error {
+	m := sm.model
+	if b.Kind() != backend.CUDA || m.Kind() != Plain && m.Kind() != Noise || m.Config.Model.Blend || SampledRungs(m) < 2 || m.chains.Spec.Past {
+		return nil
+	}
+	w, err := SnapshotOf(t)
+	if err != nil {
+		return err
+	}
+	cfg, err := sm.ladderConfig(w, 0, false)
+	if err != nil { // It has no such ladder.
+		return nil
+	}
+	return engine.CompileSamplerAhead(b, cfg, w.Theta)
+}
+
 // Temper adapts a ladder to the learner's model and measures it, see [sampling.Temper]. Seed 0 derives one from the experiment's that differs from
 // the training.
 func (sm Sampler) Temper(ctx context.Context, b *backend.Backend, l engine.Learner, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {

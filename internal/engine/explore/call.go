@@ -75,6 +75,7 @@ func (c *Chains) Scan(scan uint64, d Draw, first *programs.Program) (said []floa
 		if err != nil {
 			return nil, Found{}, err
 		}
+		packed = c.takeStates(packed, false)
 		n := len(packed) - c.figures()
 		return packed[:n], c.unpack([][]float32{packed[n:]}), nil
 	}
@@ -95,11 +96,9 @@ func (c *Chains) Scan(scan uint64, d Draw, first *programs.Program) (said []floa
 		f, err = c.sweepOnHost(scan, d)
 		return nil, f, err
 	}
-	packed := make([][]float32, len(found))
-	for i := range found {
-		if packed[i], err = programs.ReadOnce(found[i]); err != nil {
-			return nil, Found{}, err
-		}
+	packed, err := c.readBlocks(found, false)
+	if err != nil {
+		return nil, Found{}, err
 	}
 	return nil, c.unpack(packed), nil
 }
@@ -127,7 +126,7 @@ func (c *Chains) Joined(scan uint64, d Draw, first *programs.Program) programs.P
 	if first != nil {
 		all = append([]programs.Program{*first}, all...)
 	}
-	return programs.Joined(all...)
+	return programs.Joined(append(all, c.states(false)...)...)
 }
 
 // first returns the programs that the chains need first, so that they can be compiled ahead.
@@ -136,7 +135,7 @@ func (c *Chains) first() []programs.Program {
 		return nil
 	}
 	if c.noise != nil {
-		return nil // they first wait for score matching, and their calls depend on the partners
+		return nil // see [NoiseChains.ScansAhead]
 	}
 	if c.Whole() {
 		return []programs.Program{c.Joined(0, Draw{}, nil)}

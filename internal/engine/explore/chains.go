@@ -19,7 +19,10 @@ import (
 // Chains are a batch of chains on one device. Parameters and states stay there between calls; a call returns energies and a few numbers.
 // They are not safe for concurrent use.
 type Chains struct {
-	Seed   uint64 // for all draws, together with the number of the shard
+	Seed uint64 // for all draws, together with the number of the shard
+	// StatesStay says that the host does not read the states after most scans, see [Chains.bringsStates]. Set it before the first one.
+	StatesStay bool
+
 	shard  uint32
 	spec   Spec
 	of     programs.Source
@@ -34,6 +37,8 @@ type Chains struct {
 	memory          []*tensors.Tensor // what the kernel remembers from one block to the next, see remembered
 	base, reference *programs.Distribution
 
+	brought brought // what the last scan has copied to the host
+
 	changes uint64 // of the parameters in place, see ThetaChanged
 
 	copied     *tensors.Tensor // the parameters on the device of chains that are apart, see copyTheta
@@ -44,6 +49,7 @@ type Chains struct {
 	indexed  *indexed // in place of live and pool; nil unless [Spec.Indexed]
 
 	beta, stepSizes           *tensors.Tensor   // [rows]
+	hostSizes                 []float32         // in place of stepSizes on a GPU
 	factor, width             *tensors.Tensor   // for the rungs that make chain steps, see SetScales; nil if the steps use none
 	stepTable, noiseTable     []*tensors.Tensor // for each block
 	stepFactors, noiseFactors []float64         // the numbers in these tables
@@ -218,6 +224,9 @@ func (c *Chains) Live() ([]float32, error) {
 	if c.indexed != nil {
 		return c.expand(c.indexed.live), nil
 	}
+	if c.brought.of == c.live && c.live != nil {
+		return slices.Clone(c.brought.live), nil
+	}
 	return read(c.live)
 }
 
@@ -270,8 +279,20 @@ func (c *Chains) SetRows(betas, stepSizes []float32) {
 		backend.Release(c.beta)
 		c.betas, c.beta = slices.Clone(betas), tensors.FromFlatDataAndDimensions(betas, len(betas))
 	}
+	if c.onGPU() {
+		c.hostSizes = slices.Clone(stepSizes)
+		return
+	}
 	backend.Release(c.stepSizes)
 	c.stepSizes = tensors.FromFlatDataAndDimensions(stepSizes, len(stepSizes))
+}
+
+// sizes is the input with the step sizes, [rows]. They may change in every scan, so a GPU gets them in the transfer of the random key.
+func (c *Chains) sizes() programs.Input {
+	if c.onGPU() {
+		return programs.Brought("step_size", c.hostSizes, c.spec.rows())
+	}
+	return programs.Kept("step_size", &c.stepSizes)
 }
 
 // SetReference moves the reference q of a linear path, without a new program; needs Spec.Moves. The next scan uses it; the values V of the

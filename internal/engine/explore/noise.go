@@ -160,23 +160,44 @@ func (c *NoiseChains) evaluation() programs.Program {
 // If the partners are rows of these chains, from has their numbers, [rows]. Every row then also receives its offer, and the result of
 // [NoiseChains.Receive] follows in work.
 func (c *NoiseChains) Propose(scan uint64, partners []float32, from []int32) (f Found, work []float64, err error) {
-	blocks := make([][]float32, len(c.blockLen))
-	for i := range blocks {
-		if blocks[i], err = c.device.Read(c.call(scan, i, partners, from)); err != nil {
+	var found []*tensors.Tensor
+	defer func() { backend.Release(found...) }()
+	for i := range c.blockLen {
+		isStale := c.weightsOf != c.version() || !slices.Equal(c.sigmasOf, c.betas)
+		out, err := c.device.Run(c.call(scan, i, isStale, partners, from))
+		if err != nil {
 			return Found{}, nil, err
 		}
+		found = append(found, out...)
 		c.weightsOf, c.sigmasOf = c.version(), c.betas
+	}
+	blocks, err := c.readBlocks(found, from != nil)
+	if err != nil {
+		return Found{}, nil, err
 	}
 	last, figures := len(blocks)-1, len(blocks[len(blocks)-1])-len(partners)-len(from)
 	blocks[last], work = blocks[last][:figures], backend.To64(blocks[last][figures:])
 	return c.unpack(blocks), work, nil
 }
 
+// ScansAhead compiles the programs of scans with swaps in the background. from is that of [NoiseChains.Propose].
+func (c *NoiseChains) ScansAhead(from []int32) {
+	partners := make([]float32, c.spec.rows())
+	all := []programs.Program{c.call(0, 0, true, partners, from), c.settling(nil)}
+	for i := range c.blockLen {
+		all = append(all, c.call(0, i, false, partners, from))
+	}
+	if from == nil {
+		all = append(all, c.candidates(0, partners, nil, nil))
+	}
+	c.device.Ahead(all...)
+}
+
 // call returns the program for block i of the chain steps, joined with what comes before the first and after the last: each call has to
-// arrange the weights for its products again.
-func (c *NoiseChains) call(scan uint64, i int, partners []float32, from []int32) programs.Program {
+// arrange the weights for its products again. With evaluates, it first evaluates the states.
+func (c *NoiseChains) call(scan uint64, i int, evaluates bool, partners []float32, from []int32) programs.Program {
 	var parts []programs.Program
-	if c.weightsOf != c.version() || !slices.Equal(c.sigmasOf, c.betas) {
+	if evaluates {
 		parts = append(parts, c.evaluation())
 	}
 	parts = append(parts, c.steps(scan, i))
@@ -185,13 +206,16 @@ func (c *NoiseChains) call(scan uint64, i int, partners []float32, from []int32)
 			parts = append(parts, c.candidates(scan, partners, from, nil))
 		}
 	}
+	if len(c.blockLen) == 1 {
+		parts = append(parts, c.states(from != nil)...)
+	}
 	return programs.Joined(parts...)
 }
 
 // steps returns the program for block i of the chain steps, with the results of [Chains.block].
 func (c *NoiseChains) steps(scan uint64, i int) programs.Program {
 	in := slices.Concat(c.weights(), c.inputs(programs.State, ""), []programs.Input{programs.Kept("sigma", &c.beta), c.key("key", scan, i+1),
-		programs.Kept("step_size", &c.stepSizes), programs.Kept("step_table", &c.stepTable[i])})
+		c.sizes(), programs.Kept("step_table", &c.stepTable[i])})
 	return programs.New("noise chain steps", c.of, in, func(n programs.Nodes) []*Node {
 		before, still, rows, steps := valuesIn(n, ""), c.spec.Drawn, c.spec.rows(), c.blockLen[i]
 		g := before.x.Graph()
@@ -351,8 +375,14 @@ func (c *NoiseChains) candidates(scan uint64, partners []float32, from []int32, 
 
 // Settle replaces the state of every row by its candidate where take [rows] is positive.
 func (c *NoiseChains) Settle(take []float32) error {
-	_, err := c.device.Run(c.settling(take))
-	return err
+	isKnown := c.brought.of == c.live && c.brought.candidates != nil
+	if _, err := c.device.Run(c.settling(take)); err != nil {
+		return err
+	}
+	if isKnown {
+		c.brought.settle(take, c.live)
+	}
+	return nil
 }
 
 func (c *NoiseChains) settling(take []float32) programs.Program {

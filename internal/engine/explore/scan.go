@@ -189,7 +189,7 @@ func (c *Chains) look() programs.Program {
 // the accepted proposals, as a mean over the chains of each rung; and how many were not finite.
 func (c *Chains) block(scan uint64, i int) programs.Program {
 	in := slices.Concat(c.weights(), []programs.Input{programs.State("live", &c.live)}, c.memories(), c.distributions(),
-		[]programs.Input{c.key("key", scan, i+1), programs.Kept("step_size", &c.stepSizes), programs.Kept("step_table", &c.stepTable[i]), programs.Kept("noise_table", &c.noiseTable[i])}, c.scales())
+		[]programs.Input{c.key("key", scan, i+1), c.sizes(), programs.Kept("step_table", &c.stepTable[i]), programs.Kept("noise_table", &c.noiseTable[i])}, c.scales())
 	return programs.New("chain steps", c.of, in, func(n programs.Nodes) []*Node { return c.explored(n, c.blockLen[i]) })
 }
 

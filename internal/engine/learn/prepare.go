@@ -60,15 +60,27 @@ func (d *Descent) probe(x []float32) (energy, gradient []float32, err error) {
 		}
 		device, theta = ofChains, programs.Brought("theta", weights, d.Size)
 	}
-	in := append(programs.Theta(d.Network, theta), programs.Brought("x", x, n, d.Network.Dim()))
-	both, err := device.Read(programs.New("probe", d.of, in, func(n programs.Nodes) []*Node {
-		energy, gradient := models.EnergyAndGrad(models.At(d.Network.(models.Energy), n.Weights(d.Network)), n["x"])
-		return []*Node{Concatenate([]*Node{energy, Reshape(gradient, gradient.Shape().Size())}, 0)}
-	}))
+	both, err := device.Read(d.probing(theta, x, n))
 	if err != nil {
 		return nil, nil, err
 	}
 	return both[:n], both[n:], nil
+}
+
+// probing returns the program of [Descent.probe] for so many points; x may be nil if it is only compiled.
+func (d *Descent) probing(theta programs.Input, x []float32, points int) programs.Program {
+	in := append(programs.Theta(d.Network, theta), programs.Brought("x", x, points, d.Network.Dim()))
+	return programs.New("probe", d.of, in, func(n programs.Nodes) []*Node {
+		energy, gradient := models.EnergyAndGrad(models.At(d.Network.(models.Energy), n.Weights(d.Network)), n["x"])
+		return []*Node{Concatenate([]*Node{energy, Reshape(gradient, gradient.Shape().Size())}, 0)}
+	})
+}
+
+// PrepareAhead compiles the program of [Descent.Prepare] in the background, if it has one.
+func (d *Descent) PrepareAhead() {
+	if d.Regularisation != nil && d.evaluating().Backend == d.Device.Backend {
+		d.Device.Ahead(d.probing(programs.Kept("theta", &d.Theta), nil, d.Regularisation.NumProbes()))
+	}
 }
 
 // preparedInputs returns the inputs of an optimizer step that Prepare sets. Before its first call the points only have shapes.
