@@ -135,7 +135,7 @@ layout if it finds one. The time of computing is --step-time, or else that of --
 			return err
 		}
 		onGPUs := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
-		on := layout.Machines{Replicas: replicas, Speed: cmp.Or(speed, layout.UsualSpeed)}
+		on := layout.Machines{Replicas: replicas, Cores: backend.Cores(), Speed: cmp.Or(speed, layout.UsualSpeed)}
 		if onGPUs {
 			on.Cards = cmp.Or(int(cards), layout.UsualCards)
 		} else if cards > 0 {

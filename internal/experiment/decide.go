@@ -37,7 +37,8 @@ type facts struct {
 
 	ownLoop, keepsGaussian bool // see [Config.ForOwnLoop]
 
-	rungs int // that the measured barrier needs; 0 if the default suffices
+	rungs   int // that the measured barrier needs; 0 if the default suffices
+	threads int // that the work of a step gains from on this machine; 0 for the default
 
 	chainSplit, rowSplit int  // the parts into which replicas divide the chains, or else the rows; 0 if they do not
 	wholeBatch           bool // the loss must see all rows in one shard
@@ -102,7 +103,8 @@ func (c *Config) decide() {
 	}
 	data, structure := layer{general, (*Config).fillData}, layer{general, (*Config).fillStructure}
 	c.apply(layer{"as the run began", (*Config).fillFromEarlier}, layer{"default for the replicas", (*Config).fillShards},
-		layer{"default for the machines", (*Config).fillGroups}, layer{"default for the measured barrier", (*Config).fillMeasuredRungs})
+		layer{"default for the machines", (*Config).fillGroups}, layer{"default for the measured barrier", (*Config).fillMeasuredRungs},
+		layer{"default for the cores and the work", (*Config).fillThreads})
 	if c.facts.text.isStored() {
 		c.apply(layer{"as in the version that stored it", (*Config).migrate}, data, structure)
 	} else {

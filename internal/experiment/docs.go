@@ -170,7 +170,7 @@ func docs() map[string]keyDoc {
 		"backend.chains":       {text: "where Markov chains, descents and flows are computed: go, or same, where everything else is; auto uses go if kind is auto and selects XLA on the CPU, unless XLA saves more time than it needs to compile", oneOf: backend.ChainKinds()},
 		"backend.precision":    {text: "of the factors in the hidden layers of a training on a GPU: tensor cores round them to 11 bits with tf32, and to 8 with bf16; layers that read states, the reference, changes of coordinates, weights, sums and the whole evaluation are float32", follows: "the data and model.kind", oneOf: backend.Precisions()},
 		"backend.convolutions": {text: "how a GPU computes convolutions: xla if not set, which calls cuDNN; patches are matrix products, and take more than three times the memory", oneOf: backend.ConvolutionKinds()},
-		"backend.threads":      {text: "threads on the CPU, for large models the number of cores; with XLA, another number gives slightly different results", min: 1, max: 1024},
+		"backend.threads":      {text: "threads on the CPU for each shard; a new training on one machine gets more for a large network, up to its share of the cores. With XLA, another number gives slightly different results", min: 1, max: 1024},
 	}
 }
 

@@ -50,7 +50,7 @@ func (c *Config) fillFromEarlier() {
 		skipped[section] = c.isSet(kind) && c.textOf(kind) != earlier.textOf(kind) // Its keys mean something else.
 	}
 	for path := range keyFields() {
-		if section, _, _ := strings.Cut(path, "."); !skipped[path] && !skipped[section] {
+		if section, _, _ := strings.Cut(path, "."); !skipped[path] && (!skipped[section] || path == threadsKey) {
 			c.fillValue(path, earlier.field(path))
 		}
 	}

@@ -32,6 +32,9 @@ type StateWork struct {
 	counted                                     bool // on a CPU, its steps count pairs
 }
 
+// MultiplyAdds returns those of one pass through the network and its mixture.
+func (work StateWork) MultiplyAdds() int { return work.multiplyAdds }
+
 // CountWork counts the work of the network, and that of the mixture which its chains evaluate in every step. It opens no device.
 func CountWork(ctx context.Context, m *Model) (work StateWork, err error) {
 	// Only shapes are needed, so use the backend that needs no plugin.

@@ -19,6 +19,9 @@ func (opts Options) buildNew(ctx context.Context, cfg *experiment.Config, params
 		}
 	}
 	on := layout.Machines{Replicas: opts.Replicas, Cards: opts.countCardsOfProcess(cfg), Speed: opts.LinkSpeed, Allocated: true}
+	if opts.Spawn != SpawnNone {
+		on.Cores = cmp.Or(opts.Cores, backend.Cores())
+	}
 	m, _, err := layout.Build(ctx, on, func(d model.Division) (*model.Model, error) {
 		own := model.Divided(opts.own(), d)
 		if opts.goNetwork != nil {

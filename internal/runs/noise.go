@@ -120,7 +120,7 @@ func judgeNoise(ctx context.Context, cfg *experiment.Config, dir string, last in
 	short, end := context.WithCancelCause(ctx)
 	defer end(nil)
 	found, enough := fitness{nll: math.Inf(1)}, errors.New("enough steps")
-	_, err := Train(short, cfg, Options{Out: dir, Backend: opts.Backend, Network: opts.Network, Loss: opts.Loss, Kernel: opts.Kernel,
+	_, err := Train(short, cfg, Options{Out: dir, Backend: opts.Backend, Cores: opts.Cores, Network: opts.Network, Loss: opts.Loss, Kernel: opts.Kernel,
 		Data: opts.Data, Test: opts.Test, Params: opts.Params, Each: func(rec runlog.Record) {
 			now := fitness{nll: math.Inf(1)}
 			_, measured := rec.Number(evaluate.NLLInDoubtKey)

@@ -101,6 +101,8 @@ type Options struct {
 	// process, unless there are several groups.
 	Replicas int
 	Spawn    string // one of Spawns; "" is goroutine
+	// Cores is the run's share of this machine's cores, which the default of backend.threads follows in a new run; 0 is all of them.
+	Cores int
 	// LinkSpeed is the bits a second of each machine's link, for the layout of a new run on several machines with GPUs; 0 is 25 Gbit/s.
 	LinkSpeed float64
 	// For SpawnNone: the address that replicas connect to, without TLS only from this machine, and the token that they need.
@@ -259,6 +261,7 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	}
 	defer func() {
 		r.trainer.Close()
+		r.tellDeviceTime()
 		err = errors.Join(err, r.backend.Close())
 	}()
 	defer func() { err = errors.Join(err, r.close()) }()
@@ -362,6 +365,9 @@ func (r *run) start() (err error) {
 	}
 	if trainer, ok := r.trainer.(*engine.Trainer); ok { // The first checkpoint fits the large mixture meanwhile.
 		trainer.CompileAhead()
+		if err := r.parts.Sampler().CompileLadderAhead(r.backend, trainer); err != nil {
+			return err
+		}
 	}
 	for _, note := range notes {
 		r.note(runlog.Note{Code: model.CodeOfFirstWeights(note), Text: note})

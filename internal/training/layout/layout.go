@@ -35,6 +35,7 @@ type Machines struct {
 	Replicas    int     // that it may take; 0 is one for each shard
 	MinReplicas int     // that it must take, if it can be divided so far
 	Cards       int     // the GPUs that one process drives; 0 for CPUs
+	Cores       int     // that all shards share, if they are on the CPU of this machine; 0 leaves backend.threads as it is
 	Speed       float64 // of a machine's link in bits a second; 0 if it is not known
 	// Allocated says that no other job could use the GPUs. The job then takes at least one machine, or all processes of one GPU each.
 	Allocated bool
@@ -119,6 +120,7 @@ func Build(ctx context.Context, on Machines, build func(model.Division) (*model.
 	}
 	if err == nil {
 		model.SetLayoutNote(m, choice.Note)
+		err = chooseThreads(ctx, m, on)
 	}
 	return m, choice, err
 }
