@@ -159,11 +159,15 @@ slurm-test: xla build
 gpu-compile: xla build
 	GO="$(GO)" TMPDIR=$$(scripts/temporary.sh) python3 -B test/gpu/compile/main.py $(GPU_COMPILE)
 
+# Writes the folder .gpu, for a machine without Go or without a network.
 gpu-check-build:
-	scripts/gpu-check.sh build
+	python3 -B -m benchmarks.gpu.folder .gpu
 
+# Without Go it runs the folder as it is. GPU_CHECK=--help lists the options.
 gpu-check:
-	scripts/gpu-check.sh run
+	if command -v $(GO) >/dev/null; then python3 -B -m benchmarks.gpu.folder .gpu --unpacked; fi
+	@test -x .gpu/gpu-check.sh || { echo "gpu-check: no Go and no folder .gpu: copy that of \`make gpu-check-build\` from a machine with Go"; exit 1; }
+	.gpu/gpu-check.sh $(GPU_CHECK)
 
 # ghcr.io/kelvin-ebm/kelvin:<version>-{go,cpu,cuda13}, with podman, buildah or docker; without them images/Containerfile is only checked.
 images:
