@@ -107,7 +107,11 @@ func readRow(id string, p place, seen stamps, before *keptRow) *keptRow {
 	} else if text, err := files.ReadText(filepath.Join(p.dir, model.ExperimentFile)); err == nil {
 		d.Settings = report.SettingsMap(text)
 	}
-	d.Note, _ = ReadNote(p.dir)
+	if note, err := ReadNote(p.dir); err != nil {
+		d.Note.Text = err.Error()
+	} else {
+		d.Note = note
+	}
 	row.row.Details = d
 	return row
 }

@@ -131,6 +131,18 @@ func TestTheListOfRuns(t *testing.T) {
 		}
 	}
 
+	// A damaged file is reported, and stays as it is.
+	notes := filepath.Join(dir, "run-0002", notesFile)
+	for _, damaged := range []string{`{"note": "a week of work",}`, `{"notes": "a week of work"}`} {
+		write(t, notes, damaged)
+		for _, n := range []dashboard.Note{{Text: "new"}, {}} {
+			err := g.SetNote(t.Context(), id, n)
+			if kept, _ := os.ReadFile(notes); err == nil || !strings.Contains(err.Error(), notesFile) || string(kept) != damaged {
+				t.Errorf("%v, and the file has %q, want an error and %q", err, kept, damaged)
+			}
+		}
+	}
+
 	// Only files of the run can be opened.
 	for name, want := range map[string]bool{runlog.RunInfoFile: true, "../run-0000/run.json": false, "none": false, "": false} {
 		f, err := g.File(t.Context(), id, name)

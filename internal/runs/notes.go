@@ -1,6 +1,7 @@
 package runs
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -16,7 +17,7 @@ import (
 // notesFile, in a run's folder, has the user's notes about the run. Trainings neither read nor change it.
 const notesFile = "notes.json"
 
-// ReadNote reads the user's notes about the run in a folder; they are empty if there are none.
+// ReadNote reads the user's notes about the run in a folder; they are empty if there are none. A file with other keys is damaged.
 func ReadNote(dir string) (n dashboard.Note, err error) {
 	path := filepath.Join(dir, notesFile)
 	text, err := files.ReadText(path)
@@ -27,15 +28,27 @@ func ReadNote(dir string) (n dashboard.Note, err error) {
 	if err != nil {
 		return n, err
 	}
+	if len(bytes.TrimSpace(text)) == 0 {
+		return n, nil
+	}
 	if err := json.Unmarshal(text, &n); err != nil {
-		return n, fmt.Errorf("%s: %w", path, err)
+		return dashboard.Note{}, fmt.Errorf("%s: %w: correct the file, or remove it", path, err)
+	}
+	strict := json.NewDecoder(bytes.NewReader(text)) // Unlike Unmarshal, it ignores what follows the object.
+	strict.DisallowUnknownFields()
+	if err := strict.Decode(&n); err != nil {
+		return dashboard.Note{}, fmt.Errorf("%s: %w, want note and tags: correct the file, or remove it", path, err)
 	}
 	return n, nil
 }
 
-// WriteNote replaces the note and the tags of the run in a folder. Tags are sorted and duplicates removed.
+// WriteNote replaces the note and the tags of the run in a folder. Tags are sorted and duplicates removed. It leaves a file
+// that cannot be read as it is, and returns that error.
 func WriteNote(dir string, n dashboard.Note) error {
 	if _, err := openFolder(dir); err != nil {
+		return err
+	}
+	if _, err := ReadNote(dir); err != nil {
 		return err
 	}
 	n, err := n.Tidy()
