@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"math"
 	"reflect"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
@@ -162,6 +164,17 @@ func TestSequence(t *testing.T) {
 		}
 		if got != tc.want {
 			t.Errorf("%d, %s: %s, want %s", i, tc.what, got, tc.want)
+		}
+	}
+}
+
+func TestAnAnswerWithTooManyGroupsNamesTheKey(t *testing.T) {
+	for groups, fits := range map[int]bool{16: true, 4096: false} {
+		answer := Answer{Groups: slices.Repeat([]GroupAnswer{{Facts: &Facts{StepSizes: []float64{0.1, 0.2, 0.3}}}}, groups)}
+		payload := encodeAnswer(answer)
+		got, err := Decode[Answer](payload)
+		if err != nil || len(payload) > transport.MaxPayload || (got.Failed == nil) != fits || !fits && !strings.HasPrefix(got.Failed.Text, "averaging.groups: 4096") {
+			t.Errorf("%d groups: %d bytes with the failure %+v, %v", groups, len(payload), got.Failed, err)
 		}
 	}
 }

@@ -212,10 +212,23 @@ func (w *worker) begin(generation uint64, cmd Command) (*call, error) {
 			answer.Failed = w.explain(err)
 			w.log.Debug("command failed", "command", cmd.Op, "generation", generation, "error", err)
 		}
-		c.answer = Encode(answer)
+		c.answer = encodeAnswer(answer)
 		close(c.done)
 	}()
 	return c, nil
+}
+
+// encodeAnswer returns the payload of an answer, or of a failure that names the key if the groups do not fit into one message.
+func encodeAnswer(a Answer) []byte {
+	payload, groups := Encode(a), len(a.Groups)
+	if len(payload) <= transport.MaxPayload || groups < 2 {
+		return payload
+	}
+	const room = 2 // for the statistics, which grow in the first steps
+	fitting := max(1, groups*transport.MaxPayload/len(payload)/room)
+	a.Groups, a.Failed = nil, failureOf(fmt.Errorf("averaging.groups: %d on one replica, whose reports take %d KiB of a message's %d: want about %d on each, by fewer groups or more replicas",
+		groups, len(payload)>>10, transport.MaxPayload>>10, fitting))
+	return Encode(a)
 }
 
 // account records the time of a command that began at start, and the wait for it if the generation has made steps.
