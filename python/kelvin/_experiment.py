@@ -117,7 +117,10 @@ def prepare(
                 model = stack.enter_context(_models.as_trained(model, earlier))
             if joined:
                 data, contexts = joined.examples(experiment["data"], inputs)
-            own = OwnModel(model, _row_weights.select_modelled(data, weights, read), labels, read, sections, inputs, contexts)
+            modelled = _row_weights.select_modelled(data, weights, read)
+            if _data.is_frame(modelled) and not joined:
+                modelled = _frames.select_numbers(modelled, read)
+            own = OwnModel(model, modelled, labels, read, sections, inputs, contexts)
             read |= {"states": "categorical"} if own.inputs.encoding else {}
             read |= {"context": ["labels"]} if own.inputs.by_class else {}
             if warm_start is None and (loaded := _warm_start.origin_of(model)) and loaded.dim == own.inputs.dim:

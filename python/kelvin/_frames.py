@@ -19,6 +19,7 @@ import os
 import pathlib
 import re
 import unicodedata
+from collections.abc import Mapping
 from typing import Any
 
 import numpy as np
@@ -165,10 +166,24 @@ def _kind(series: Any, present: list[Any]) -> str:
     return next((kind for kind, classes in kinds.items() if all(issubclass(t, classes) for t in types)), "text")
 
 
+def _taken_names(names: list[str], read: Mapping[str, Any]) -> list[str]:
+    """Those of a frame's columns that the keys of `read` leave as data, in the order of a row."""
+    taken = [name for name in _names(read.get("columns")) or names if name in names and name != str(read.get("labels"))]
+    return [name for name in taken if not _matches(name, _names(read.get("leave_out")))]
+
+
+def select_numbers(frame: Any, read: Mapping[str, Any]) -> Any:
+    """The columns of a frame that are the inputs of a user's network. Words that name the subjects are none."""
+    labels = _labels(frame)
+    taken = _taken_names(list(labels), read)
+    if (subject := str(read.get("subject"))) in taken and describe(frame[[labels[subject]]])[subject].kind in ("text", "category"):
+        taken.remove(subject)
+    return frame[[labels[name] for name in taken]]
+
+
 def training_keys(frame: Any, schema: Schema, read: dict[str, Any], folder: str, default_model: bool = False) -> dict[str, Any]:
     """Writes a frame into a folder, and returns the section `data` with the user's keys and those that the program chooses."""
-    taken = [name for name in _names(read.get("columns")) or schema if name in schema and name != str(read.get("labels"))]
-    taken = [name for name in taken if not _matches(name, _names(read.get("leave_out")))]
+    taken = _taken_names(list(schema), read)
     dataset, categories = _chosen_keys(frame, schema, taken, _names(read.get("categories")), default_model, folder)
     keys = {**read, "dataset": dataset, "path": encode(frame, schema, dataset=dataset).save(folder)}
     empty = [name for name in taken if schema[name].kind == "empty"]
