@@ -18,6 +18,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/plots"
 )
@@ -61,7 +62,7 @@ that the notes recommend.`,
 			return err
 		}
 		if !console.IsExperiment(args[0]) && cfg.Model.Transform == "auto" && len(cfg.Data.Context) == 0 && !cfg.Flagged("data.categories") {
-			cfg.Data.Categories = datasets.FindCategories(cfg.Data, cfg.Dir)
+			cfg.Data.Categories = trainedCategories(cfg, args[0], *sets)
 		}
 		d, err := datasets.Whole(cfg.Data, cfg.Seed, cfg.Dir)
 		if err != nil {
@@ -109,6 +110,14 @@ that the notes recommend.`,
 		return console.Printf(cmd.OutOrStdout(), "%s\n", about.Keys)
 	}
 	return cmd
+}
+
+// trainedCategories returns the categories that `train FILE` would model. cfg is the result of dataOf for the file.
+func trainedCategories(cfg *experiment.Config, path string, sets []string) []string {
+	if choice, err := autoconfig.ForData(path, console.InDataSection(sets)); err == nil {
+		return choice.Config.Data.Categories
+	}
+	return datasets.FindCategories(cfg.Data, cfg.Dir) // Reading then gives the error of the table.
 }
 
 // dataOf returns an experiment with the data section to show: from an experiment's file, or made for a data file.
