@@ -105,7 +105,7 @@ func (e Evaluator) detectBy(ev *Evaluation, in detectionInput, explain bool) {
 	}
 	training := realRows(e.Data)
 	bins := in.bins(training.Rows, noise)
-	if in.withTrainingRows && !training.Blocks.IsSeries() { // Otherwise they would give away their neighbours among the test rows.
+	if in.withTrainingRows && !training.Blocks.HasRelatives() { // Otherwise they would give away their neighbours among the test rows.
 		for k, i := range training.Groups {
 			if !in.hidesGap(gapsOf(e.Data.Gaps, i)) {
 				data.Extra = append(data.Extra, training.Rows[k*width:][:width]...)

@@ -20,7 +20,7 @@ var shortForms = map[string]string{"backend": "kind", "loss.interpolant": "kind"
 var keyForm = regexp.MustCompile(`^([a-z0-9_]+(?:\[[0-9]+\])?(?:\.[a-z0-9_]+(?:\[[0-9]+\])?)*): `)
 
 // asWritten has the keys whose text may be a number without quotes, since columns without names are called 1, 2 and so on.
-var asWritten = map[string]bool{"data.columns": true, "data.categories": true, "data.leave_out": true, "data.missing_values": true, "data.dequantise_columns": true, "data.labels": true, "data.context": true, "model.periodic": true}
+var asWritten = map[string]bool{"data.columns": true, "data.categories": true, "data.leave_out": true, "data.missing_values": true, "data.dequantise_columns": true, "data.labels": true, "data.subject": true, "data.context": true, "model.periodic": true}
 
 // oneOrSeveral has the keys whose list may be written as its single name.
 var oneOrSeveral = map[string]bool{"data.context": true, "accept": true}

@@ -44,6 +44,9 @@ func (c *Config) fillNewData() {
 	if c.dataTakes("copies") {
 		fill(c, "data.copies", &c.Data.Copies, dependence.CopiesAuto)
 	}
+	if c.dataTakes("subject") {
+		fill(c, "data.subject", &c.Data.Subject, dependence.SubjectAuto)
+	}
 	if c.Data.RowWeights != "" && c.dataTakes("normalise_weights") {
 		fill(c, "data.normalise_weights", &c.Data.NormaliseWeights, new(true))
 	}

@@ -86,7 +86,7 @@ func (c *Config) sizeOf(data datasets.Config) dataSize {
 	}
 	data.ValidationFraction = nil
 	question, needsRange := data, c.Loss.Kind == shortRun
-	question.BlockRows, question.Copies = nil, "" // A run replaces auto by its result.
+	question.BlockRows, question.Copies, question.Subject = nil, "", "" // A run replaces auto by its result.
 	read := func(probesImages bool) dataSize {
 		return cached(c, func() dataSize { return c.readSize(data, needsRange, probesImages, nil) }, question, needsRange, c.Seed, c.hasOwnNetwork(), probesImages)
 	}

@@ -47,9 +47,15 @@ func (r *rowReader) read(cfg *experiment.Config, o Own, given *Constants, wanted
 		}
 	}
 	data, test, err := r.checkedRows(cfg, o, false, given != nil)
-	if r.changed != "" && o.Data == nil && measuresLength(cfg) {
-		if d, t, ok := r.readWithEarlierBlocks(cfg, o); ok {
+	if r.changed != "" && o.Data == nil && measuresLength(cfg) { // A cluster may store auto.
+		if d, t, ok := r.readAsEarlier(cfg, o, func(c *datasets.Config) { c.BlockRows = new(dependence.EarlierAuto) }); ok {
 			data, test, r.changed = d, t, ""
+		}
+	}
+	if (err != nil || r.changed != "") && r.facts != nil && o.Data == nil && slices.Contains([]string{"csv", "xlsx"}, cfg.Data.Dataset) {
+		if d, t, ok := r.readAsEarlier(cfg, o, func(c *datasets.Config) { c.EarlierGuesses = true }); ok {
+			data, test, err, r.changed = d, t, nil, ""
+			r.note = fmt.Sprintf("the titles, names and comments of %s are guessed, as by the earlier version that trained the run; a new run would get other rows or need a key, see `coordinator data show`", d.Name)
 		}
 	}
 	if (err != nil || r.changed != "") && r.facts != nil && o.Data == nil && slices.Contains([]string{"csv", "xlsx", "parquet", "jsonl", "fasta"}, cfg.Data.Dataset) {
@@ -129,13 +135,13 @@ func (r *rowReader) rowsInOrder(cfg *experiment.Config, o Own, untyped, scaled b
 	return o.rows(ordered, r.earlierRows, untyped, scaled)
 }
 
-// readWithEarlierBlocks returns the rows of a trained model whose experiment still has data.block_rows: auto, as a cluster may store it, in the
-// split of an earlier version. ok is false unless the model was trained on these.
-func (r *rowReader) readWithEarlierBlocks(cfg *experiment.Config, o Own) (data, test *datasets.Dataset, ok bool) {
+// readAsEarlier returns the rows of a trained model under the change that gives the reading of an earlier version. ok is false unless the
+// model was trained on these.
+func (r *rowReader) readAsEarlier(cfg *experiment.Config, o Own, change func(*datasets.Config)) (data, test *datasets.Dataset, ok bool) {
 	cfg = cfg.Clone()
-	cfg.Data.BlockRows = new(dependence.EarlierAuto)
+	change(&cfg.Data)
 	o.read = [2]*datasets.Dataset{}
-	earlier := &rowReader{facts: r.facts}
+	earlier := &rowReader{facts: r.facts, earlierRows: r.earlierRows}
 	data, test, err := earlier.checkedRows(cfg, o, false, true)
 	return data, test, err == nil && earlier.changed == ""
 }

@@ -13,17 +13,17 @@ import (
 // codeDependentRows is the code of the note about rows that depend on their neighbours.
 const codeDependentRows = "dependent_rows"
 
-// MeasuresBlocks reports whether data.block_rows or data.copies is still auto.
+// MeasuresBlocks reports whether data.block_rows, data.copies or data.subject is still auto.
 func MeasuresBlocks(cfg *experiment.Config) bool {
-	return measuresLength(cfg) || cfg.Data.Copies == dependence.CopiesAuto
+	return measuresLength(cfg) || cfg.Data.Copies == dependence.CopiesAuto || cfg.Data.Subject == dependence.SubjectAuto
 }
 
 func measuresLength(cfg *experiment.Config) bool {
 	return cfg.Data.BlockRows != nil && *cfg.Data.BlockRows == dependence.Auto
 }
 
-// CompleteBlocks replaces auto in data.block_rows and data.copies by what was found in the training rows. Independent rows leave the keys
-// out, so that replicas of earlier versions can read the experiment.
+// CompleteBlocks replaces auto in data.block_rows, data.copies and data.subject by what was found in the training rows. Independent rows
+// leave the keys out, so that replicas of earlier versions can read the experiment.
 func CompleteBlocks(cfg *experiment.Config, data *datasets.Dataset) {
 	if data.N() == 0 {
 		return
@@ -38,6 +38,12 @@ func CompleteBlocks(cfg *experiment.Config, data *datasets.Dataset) {
 		cfg.Data.Copies = ""
 		if data.Split != nil && data.Split.HasCopies {
 			cfg.Data.Copies = dependence.CopiesTogether
+		}
+	}
+	if cfg.Data.Subject == dependence.SubjectAuto {
+		cfg.Data.Subject = ""
+		if data.Split != nil {
+			cfg.Data.Subject = data.Split.Subject
 		}
 	}
 }
@@ -63,9 +69,13 @@ func (ins inspector) dependenceNotes() []advice.Finding {
 		return nil
 	}
 	time := float64(b.CountDistinct()) / b.ESS
-	isTooShort := float64(b.Length) < minTimesInBlock*time && time >= minTime && m.Config.Data.TestPath == "" && m.Test.N() > 0
+	unit, rowsInUnit := "rows", 1.0
+	if b.SubjectRows > 0 {
+		unit, rowsInUnit = "subjects", b.SubjectRows
+	}
+	isTooShort := float64(b.Length)*rowsInUnit < minTimesInBlock*time && time >= minTime*rowsInUnit && m.Config.Data.TestPath == "" && m.Test.N() > 0
 	note := advice.Warnf(codeDependentRows, "rows depend on their neighbours, with an autocorrelation time of %.0f rows: the effective number of the %d training rows is %.0f; "+
-		"splits hold out blocks of %d rows (data.block_rows), and errors are over blocks", time, m.Data.N(), b.ESS, b.Length)
+		"splits hold out blocks of %d %s (data.block_rows), and errors are over blocks", time, m.Data.N(), b.ESS, b.Length, unit)
 	if note = note.WarnIf(isTooShort); note.Level == advice.Warn {
 		note.Problem += "; these are not independent, so the test figures are withheld: use a longer series, or another one as data.test_path"
 	}

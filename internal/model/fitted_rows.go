@@ -45,7 +45,7 @@ func (m *Model) selectFittedRows(sets []*datasets.Dataset, limit int) (out fitte
 		}
 	}
 	out.blocks = dependence.Join(blocks...)
-	if out.blocks.HasCopies() && !out.blocks.IsSeries() && !slices.Contains(out.copies, true) { // These rows are independent.
+	if out.blocks.HasCopies() && !out.blocks.HasRelatives() && !slices.Contains(out.copies, true) { // These rows are independent.
 		out.blocks, out.copies = nil, nil
 	}
 	return out

@@ -111,7 +111,7 @@ type layout struct {
 }
 
 // readArray reads the numbers that make up the rest of a stream. maxBytes is the number of bytes that the stream can have: no more is ever
-// allocated. An array that needs more memory than the machine has is refused before anything is read.
+// allocated. An array that needs more memory than the process may use is refused before anything is read.
 func readArray(r io.Reader, d dtype, shape []int, l layout, maxBytes int64) (*array, error) {
 	size, decode, err := d.numbers()
 	if err != nil {
@@ -172,7 +172,7 @@ func (a *array) turn() {
 }
 
 // memory is the limit for data; tests lower it. Finding it reads several files, which takes longer than an array of a few rows.
-var memory = sync.OnceValue(hostmem.Total)
+var memory = sync.OnceValue(hostmem.Limit)
 
 // fits refuses data that need more memory than the machine has.
 func fits(bytes int64) error {

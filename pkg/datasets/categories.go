@@ -148,6 +148,8 @@ func (t *table) encode(seed uint64, minCount *int, view View) error {
 				c.respellBooleans(values)
 				t.noteUnseen(i, c)
 			}
+		} else if name == t.subject.Name {
+			c = t.poolSubjects(i)
 		} else {
 			c = t.newCategory(i, *cmp.Or(minCount, new(1)))
 		}
@@ -222,6 +224,9 @@ func (c Category) respellBooleans(words []string) {
 // noteUnseen adds a note if rows to be scored have values in column j that no training row has. Such rows get a high energy, which is
 // misleading if the value is only spelt differently.
 func (t *table) noteUnseen(j int, c Category) {
+	if slices.Equal(c.Values, []string{pooledSubject}) {
+		return
+	}
 	known, alike := map[string]bool{}, map[string]string{}
 	for _, value := range slices.Concat(c.Values, c.Rare) {
 		value = usertext.UnescapeFormula(value)

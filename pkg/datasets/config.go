@@ -51,6 +51,11 @@ type Config struct {
 
 	// Comments says which lines of a table in text are comments: auto, which "" stands for too, all or none.
 	Comments string `yaml:"comments,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
+	// Multiline says whether a cell in quotes may have several lines; nil for those whose lines do not look like rows.
+	Multiline *bool `yaml:"multiline,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
+	// EarlierGuesses is no key. It is tried for a trained model whose rows a table no longer gives, since an earlier version guessed which
+	// lines are titles, names and rows.
+	EarlierGuesses bool `yaml:"-" json:"-"`
 	// EarlierText is no key. An experiment sets it for a run that an earlier version has stored, which keeps its rows: without Encoding a
 	// text has the one that was guessed, and the first rows of a table are left out if they begin like comments.
 	EarlierText bool `yaml:"-" json:"-"`
@@ -90,6 +95,9 @@ type Config struct {
 	// Copies is together if equal rows are copies of one row, which no split may separate, and apart or "" if they are independent draws. With
 	// auto it is together unless chance explains them.
 	Copies string `yaml:"copies,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
+	// Subject is the column that names the subject of each row, whose rows no split may separate; none or "" for no subjects. With auto it
+	// is the column that the rows show to be one, if there is any.
+	Subject string `yaml:"subject,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
 	// Repeats names the array that says how often each row occurs among the training rows, after the split.
 	Repeats string `yaml:"repeats,omitempty" json:",omitempty"` // the hash of the settings of other experiments stays
 

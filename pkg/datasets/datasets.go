@@ -80,7 +80,7 @@ type Dataset struct {
 	// Gaps marks the numbers that the file lacks, [N][Dim], with nil for a complete row; it is nil if no row has any. In rows for a training
 	// (data.missing: keep), such a number is that of another, random row. See [View.Gaps] for rows to be scored.
 	Gaps [][]bool
-	// Blocks says which rows were kept together under [Config.BlockRows] and [Config.Copies]; nil if the rows count as independent.
+	// Blocks says which rows were kept together under [Config.BlockRows], [Config.Copies] and [Config.Subject]; nil if the rows count as independent.
 	Blocks *dependence.Blocks
 	// Split says how the training rows of a file were split off; nil for other sets.
 	Split *dependence.Split

@@ -47,13 +47,14 @@ type Description struct {
 // Whole reads, or draws, the data that cfg asks for as one set, unscaled: all rows of a file in its own units and order, or the training
 // set of a toy distribution. Its arguments and errors are those of Open.
 func Whole(cfg Config, seed uint64, baseDir string) (*Dataset, error) {
-	return WholeFor(cfg, seed, baseDir, View{})
+	return WholeFor(cfg, seed, baseDir, View{withSubjects: true})
 }
 
-// WholeFor is Whole with images in the form that a model reads.
+// WholeFor is Whole with images in the form that a model reads, and without data.subject.
 func WholeFor(cfg Config, seed uint64, baseDir string, view View) (*Dataset, error) {
 	if cfg.Path != "" {
 		view.plain = true
+		cfg.Subject = cfg.subjectKey(view)
 		view.largest = cfg.largest()
 		cfg.TestFraction, cfg.Standardise, cfg.Dequantise, cfg.DequantiseColumns = new(0.0), nil, "", nil
 		cfg.ValidationFraction, cfg.TestPath, cfg.TestLabels = nil, "", ""
@@ -254,6 +255,9 @@ func Suggest(cfg Config, seed uint64, baseDir string, d *Dataset, about *Descrip
 	}
 	if cfg.Copies == dependence.CopiesAuto {
 		cfg.Copies = ""
+	}
+	if cfg.Subject == dependence.SubjectAuto {
+		cfg.Subject = ""
 	}
 	if cfg.normalisesWeights(View{}) { // It is the default.
 		cfg.NormaliseWeights = nil

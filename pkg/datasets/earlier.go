@@ -11,7 +11,7 @@ import (
 )
 
 // This file has what only the runs that earlier versions have stored need, so that they keep their rows. [View.FitAll],
-// [View.Untyped] and [Config.EarlierText] serve the same end.
+// [View.Untyped], [Config.EarlierText] and [Config.EarlierGuesses] serve the same end.
 
 // encodingOf returns data.encoding. It migrates a stored run that lacks the key, since an earlier version guessed it for each file: that
 // guess is the encoding which a refusal now suggests first.

@@ -65,6 +65,11 @@ type table struct {
 	originals []int   // for each row the first one that it is a copy of, or itself; nil without copies
 	shared    []bool  // marks the rows of a held-out file that are copies of rows which the training sees; may be nil
 
+	unread        []dependence.Candidate // columns that are no data and may name subjects; only while the file is read
+	subject       dependence.Candidate   // the column that does; zero for none
+	subjects      []int                  // for each row the first one of its subject, which its copies share; nil without subjects
+	sharesSubject []bool                 // is like shared for the rows of subjects that the training sees
+
 	names []string       // of the rows; nil if they have none
 	unfit map[int]string // rows to be scored that could not be read, and why
 	gaps  [][]bool       // see [Dataset.Gaps]

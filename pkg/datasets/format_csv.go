@@ -101,7 +101,8 @@ func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tab
 	o := tables.Options{Separator: cfg.Separator, Decimal: cfg.Decimal, Encoding: cfg.Encoding, Header: cfg.Header, Columns: cfg.Columns, LeaveOut: cfg.LeaveOut, Labels: cfg.Labels, Missing: cfg.Missing, MissingValues: cfg.MissingValues,
 		Whole: cfg.dequantises, Discrete: cfg.StateKind() != "real", Words: cfg.StateKind() == "categorical", Largest: max(view.largest, cfg.largest()), Every: view.scored, Other: view.scored || view.second, Categories: cfg.Categories,
 		Gaps: view.Gaps != "", Sheet: view.Gaps == gapsToFill, Times: view.times, Survey: view.survey, Earlier: view.Untyped,
-		Comments: cfg.Comments, EarlierLines: cfg.EarlierText && !view.scored}
+		Subject: cfg.subjectKey(view), Comments: cfg.Comments, Multiline: cfg.Multiline, EarlierLines: cfg.EarlierText && !view.scored}
+	o.EarlierGuesses = cfg.EarlierGuesses || o.Earlier || o.EarlierLines
 	if cfg.Skip != nil {
 		o.Skip = *cfg.Skip
 	}
@@ -148,7 +149,7 @@ func tableOf(cfg Config, path string, view View, read func(tables.Options) (*tab
 			return nil, fmt.Errorf("%s: data.dequantise_columns: no column %q among those read: %s", path, name, listed(t.Columns))
 		}
 	}
-	return &table{array: array{data: t.Data, shape: []int{len(t.Data) / len(t.Columns), len(t.Columns)}}, labels: t.Labels, classes: t.Classes, columns: t.Columns, values: t.Values, weights: weights, positions: t.Positions, notes: t.Notes, advice: t.Advice, numbers: t.Numbers, names: t.Names, unfit: t.Unfit, sheet: t.Sheet, times: t.Times}, nil
+	return &table{array: array{data: t.Data, shape: []int{len(t.Data) / len(t.Columns), len(t.Columns)}}, labels: t.Labels, classes: t.Classes, columns: t.Columns, values: t.Values, weights: weights, positions: t.Positions, unread: t.Unread, notes: t.Notes, advice: t.Advice, numbers: t.Numbers, names: t.Names, unfit: t.Unfit, sheet: t.Sheet, times: t.Times}, nil
 }
 
 // dequantises reports whether noise is added to the numbers of a column: to those that dequantise_columns names, else to all with
@@ -196,6 +197,7 @@ func tableParams(file []Param) []Param {
 		contextParam("names of the columns that are the context x of a row, numbers or categories; y is the other columns", "a list of different names", names),
 		{Key: "leave_out", Doc: "columns that are not data, by their names or by patterns such as sensor_*; marks in them such as Total still count", Want: "a list of different names", valid: names},
 		{Key: "labels", Doc: "name of the column of classes: whole numbers, or words, which are numbered in alphabetical order; left out, a single column of repeated words, or none", Want: "a name"},
+		subjectParam,
 		{Key: "categories", Doc: "columns of categories in a model of real numbers, by their names or by patterns: \"*\" takes all with words that repeat; each value becomes a column that is 1 in its rows and 0 in others, and of more than 256 values the rare ones share a column; left out, the default model of tables detects them if the table has ranks, codes or dates, and [] takes none", Want: "a list of different names", valid: func(v reflect.Value) bool { return v.Len() == 0 || names(v) }},
 		{Key: "min_count", Doc: "values of a category that fewer rows have become one value, (rare), so that neither samples nor checkpoints have them; left out, 2 for the default model of tables and for a built-in conditional model, else 1", Want: "a whole number of at least 1", valid: func(v reflect.Value) bool { return v.Int() >= 1 }},
 		{Key: "missing", Doc: "for rows that lack a value (an empty cell, NA, NaN, null, ?, …). keep: their other cells are used, which is the default with model.transform: auto and needs it; drop: they are left out; refuse: they are an error; for other models, up to a quarter of the rows are dropped by default, with a note", Want: "keep, drop or refuse", valid: oneOf("keep", "drop", "refuse")},
@@ -205,6 +207,7 @@ func tableParams(file []Param) []Param {
 		encodingParam,
 		{Key: "comments", Doc: "which of the lines that begin with #, %, !, ; or // are comments. auto, the default of a new run: those that do not look like a row; all; none", Want: "auto, all or none",
 			valid: oneOf(tables.AutoComments, tables.AllComments, tables.NoComments)},
+		{Key: "multiline", Doc: "whether a cell in quotes may have several lines; left out, unless they look like rows between two stray quotes", Want: "true or false"},
 		{Key: "skip", Doc: "lines above the table that do not belong to it; left out, titles are found", Want: "a whole number of at least 0", valid: func(v reflect.Value) bool { return v.Int() >= 0 }},
 		{Key: "dequantise_columns", Doc: "columns to dequantise, if not all", Want: "a list of different names", valid: names},
 	}
@@ -214,7 +217,9 @@ func tableParams(file []Param) []Param {
 // cellParams are the keys of tables that already consist of cells: the keys of tables in text without those that only text needs, and
 // perhaps one of their own.
 func cellParams(own *Param, without ...string) []Param {
-	out := slices.DeleteFunc(tableParams(FileParams("the file")), func(p Param) bool { return p.Key == "comments" || slices.Contains(without, p.Key) })
+	out := slices.DeleteFunc(tableParams(FileParams("the file")), func(p Param) bool {
+		return p.Key == "comments" || p.Key == "multiline" || slices.Contains(without, p.Key)
+	})
 	if own != nil {
 		out = slices.Insert(out, 1, *own)
 	}

@@ -119,3 +119,6 @@ func (d *Dataset) AsInFile(rows []float64) (out []float64, shape []int) {
 	}
 	return out, []int{d.image[1], d.image[2], channels}
 }
+
+// IsMissing reports whether a cell of a table is empty, or has a usual mark of a missing value such as NA.
+func IsMissing(cell string) bool { return tables.IsMissing(cell) }

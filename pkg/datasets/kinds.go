@@ -168,7 +168,7 @@ func builtIn() []Kind {
 			Param{Key: "labels", Doc: "name of " + article(what) + " of whole numbers or words, one for each row, or with a column for each class; left out, the rows have no labels, unless the file names them", Want: "a name"},
 			contextParam("name of the "+what+" with the context x of each row, a vector or an image", "one name", func(v reflect.Value) bool { return v.Len() == 1 && v.Index(0).String() != "" }),
 			Param{Key: "repeats", Doc: "name of " + article(what) + " of whole numbers: how often each row occurs in the training. The rows are split first, so no copy is a test row, and a test row counts once", Want: "a name"},
-			isTable, missing, channels))
+			isTable, subjectParam, missing, channels))
 	}
 	ring := number("radius", 1, 0, true, "radius R")
 	all := []Kind{
@@ -211,7 +211,7 @@ func builtIn() []Kind {
 		{"npz", "an array of a NumPy .npz file, or the sparse matrix that SciPy saved, one row an entry of its first axis", archiveParams("array"), Traits{Holds: File.isNPZ, read: readNPZTable, join: joinArrays}},
 		{"safetensors", "a tensor of a safetensors file, one row an entry of its first axis", archiveParams("tensor"), Traits{Holds: File.isSafetensors, read: readSafetensorsTable, join: joinArrays}},
 		{"pt", "a tensor that torch.save wrote, alone or in a dictionary or a list, one row an entry of its first axis; nothing that the file asks for is run", archiveParams("tensor"), Traits{Holds: File.isTorch, read: readTorchTable, join: joinArrays}},
-		{"npy", "the array of a NumPy .npy file, one row an entry of its first axis", FileParams("the file", isTable, missing, channels), Traits{Holds: func(f File) bool { return f.begins("\x93NUMPY") }, read: readNPYTable, join: joinArrays}},
+		{"npy", "the array of a NumPy .npy file, one row an entry of its first axis", FileParams("the file", isTable, subjectParam, missing, channels), Traits{Holds: func(f File) bool { return f.begins("\x93NUMPY") }, read: readNPYTable, join: joinArrays}},
 		{"idx", "an array of a file in MNIST's IDX format, plain or packed by gzip, one row for each entry of its first axis: [28, 28] for an image. " +
 			"Or a folder with MNIST's four files, of which t10k-images-idx3-ubyte has the test rows", FileParams("the file or the folder",
 			Param{Key: "labels", Doc: "IDX file of the labels; a relative path starts at the folder of path; left out, the rows have no labels", Want: "a file name", File: true},

@@ -41,13 +41,14 @@ type View struct {
 	// Earlier has the rows of the model at which a training begins, of which those that it has learnt from are not held out; nil for a cold start.
 	Earlier *dependence.Record
 
-	plain      bool       // return the numbers as the file has them, without noise
-	scored     bool       // the rows will be scored: keys that select rows for training are ignored
-	second     bool       // the file has test rows, and may lack columns that the training rows leave out
-	largest    float64    // largest number allowed if later scaling makes it usable; else 0
-	categories []Category // categories of the training rows, which apply here too; nil if this file decides
-	records    *records   // sequences that were read from a table already; else nil
-	like       *About     // training rows of the model that will score these; nil if not known
+	plain        bool       // return the numbers as the file has them, without noise
+	withSubjects bool       // with plain: data.subject still counts, so that the columns are those of a training
+	scored       bool       // the rows will be scored: keys that select rows for training are ignored
+	second       bool       // the file has test rows, and may lack columns that the training rows leave out
+	largest      float64    // largest number allowed if later scaling makes it usable; else 0
+	categories   []Category // categories of the training rows, which apply here too; nil if this file decides
+	records      *records   // sequences that were read from a table already; else nil
+	like         *About     // training rows of the model that will score these; nil if not known
 
 	times  map[string]cells.TimeFormat // of the training rows
 	survey *tables.Survey              // see [tables.Options.Survey]

@@ -20,11 +20,15 @@ import (
 // sets are the indices of the rows for training, for judging the training while it runs, and for testing the model.
 type sets struct{ train, validation, test []int }
 
-// split assigns rows to the sets at random, or blocks of neighbours, or whole clusters of similar sequences. Copies follow their originals.
+// split assigns rows to the sets at random, or blocks of neighbours, or whole clusters of similar sequences. Rows follow their leaders.
 // isClean is false if too few rows are left to hold out that the earlier model has not learnt from.
 func (t *table) split(cfg Config, seed uint64, earlier *earlierRows) (_ sets, isClean bool, err error) {
-	distinct := t.distinct()
+	const minSubjects = 3 // one for each set
+	distinct := t.leadingRows()
 	test, validation, err := countHeldOut(cfg, t.shape[0], len(distinct))
+	if err != nil && t.subjects != nil && len(distinct) < minSubjects {
+		err = fmt.Errorf("subject: column %s has %d different values, want at least %d to hold some out: use another column, or none", t.subject.Name, len(distinct), minSubjects)
+	}
 	if err != nil {
 		return sets{}, false, err
 	}
@@ -85,13 +89,13 @@ func (t *table) draw(order []int, test, validation int) sets {
 	return sets{order[test+validation:], order[test : test+validation], order[:test]}
 }
 
-// complete returns drawn sets with their copies, in the order of the file.
+// complete returns drawn sets with the rows that follow them, in the order of the file.
 func (t *table) complete(cfg Config, drawn sets) sets {
 	s := sets{slices.Clone(drawn.train), slices.Clone(drawn.validation), slices.Clone(drawn.test)}
-	if t.labels != nil && (t.originals != nil || t.blocks != nil && len(cfg.Context) == 0) {
+	if t.labels != nil && (t.leaders() != nil || t.blocks != nil && len(cfg.Context) == 0) {
 		s.keepClasses(t.labels)
 	}
-	return t.addCopies(s).sorted()
+	return t.addFollowers(s).sorted()
 }
 
 // sorted sorts each set in place.
@@ -184,6 +188,9 @@ func openTable(cfg Config, seed uint64, path string, view View) (_ *table, err e
 	if !view.plain && !view.scored {
 		t.identify(cfg)
 	}
+	if err := t.readSubjects(cfg, view); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
 	if size := t.row(); len(cfg.Resize) > 0 {
 		if err := t.resize(cfg); err != nil {
 			return nil, fmt.Errorf("%s: %w", path, err)
@@ -221,6 +228,7 @@ func (t *table) openTest(cfg Config, seed uint64, view View) (*table, error) {
 	if cfg.Columns == nil && !found && slices.ContainsFunc(t.columns, isName) { // columns without names are numbered
 		cfg.Columns = t.columns // detection could choose others if there are few test rows
 	}
+	cfg.Subject = t.subject.Name
 	view.second, view.categories, view.times = true, t.encoded, t.times
 	if t.encoded != nil {
 		cfg.Columns = FileColumns(t.columns, t.encoded)

@@ -14,10 +14,10 @@ var blockRowsParam = Param{Key: "block_rows", Want: "auto, or a whole number of 
 	valid: func(v reflect.Value) bool {
 		return v.Int() >= 1 || v.Int() == dependence.Auto || v.Int() == dependence.EarlierAuto
 	},
-	Doc: "neighbouring rows that are held out together, for time series and trajectories; 1 holds out single rows. " +
+	Doc: "neighbouring rows, or subjects, that are held out together, for time series and trajectories; 1 holds out single rows. " +
 		"auto, the default of a new run, measures the autocorrelation in the file's order, and the run stores what it has found"}
 
-// divide sets the blocks of the rows in all files. Copies do not count as neighbours.
+// divide sets the blocks of the rows in all files. Copies do not count as neighbours, and a subject counts as its first row.
 func (f sourceTables) divide(cfg Config) {
 	const minBlocks = 5 // of another file, for its standard errors
 	t := f.data
@@ -25,8 +25,8 @@ func (f sourceTables) divide(cfg Config) {
 	length := 0
 	if cfg.BlockRows != nil && *cfg.BlockRows != 1 {
 		rows := t.inOrder()
-		if t.originals != nil {
-			distinct, read := t.distinct(), rows.Read
+		if t.leaders() != nil {
+			distinct, read := t.leadingRows(), rows.Read
 			rows.N, rows.Labels = len(distinct), selectEntries(t.labels, distinct)
 			rows.Read = func(out []float64, i int) { read(out, distinct[i]) }
 		}
@@ -38,13 +38,18 @@ func (f sourceTables) divide(cfg Config) {
 	}
 	for _, file := range f.inOrderOfUse() {
 		n, own := file.shape[0], length
-		if file.originals != nil {
-			n = len(file.distinct())
+		if file.leaders() != nil {
+			n = len(file.leadingRows())
 		}
 		if file != t {
 			own = min(length, n/minBlocks)
 		}
-		file.blocks = dependence.Divide(n, own, found.Time).WithCopies(file.originals)
+		blocks := dependence.Divide(n, own, found.Time)
+		if file.subjects != nil {
+			file.blocks = blocks.WithSubjects(file.subjects, file.originals)
+		} else {
+			file.blocks = blocks.WithCopies(file.originals)
+		}
 	}
 }
 

@@ -42,7 +42,7 @@ func (f sourceTables) findCopies(cfg Config) bool {
 	}
 	if t := f.data; t.originals != nil {
 		t.notes = append(t.notes, fmt.Sprintf("%d of %d rows are copies of others: they are held out together, and count once in errors (data.copies)",
-			t.shape[0]-len(t.distinct()), t.shape[0]))
+			t.shape[0]-len(firstRows(t.shape[0], t.originals)), t.shape[0]))
 	}
 	return true
 }
@@ -89,20 +89,15 @@ func (t *table) setOriginals(among []int, from int, inClusters bool) {
 	}
 }
 
-// distinct returns the rows that are no copies.
-func (t *table) distinct() []int {
-	rows := rng.Indices(t.shape[0])
-	return slices.DeleteFunc(rows, func(i int) bool { return t.originals != nil && t.originals[i] != i })
-}
-
-// addCopies returns the sets with the copies of their rows. A row whose copies are a large share of the file is trained on, since it would
-// decide every figure of a held-out set.
-func (t *table) addCopies(s sets) sets {
+// addFollowers returns the sets with the copies and the subjects of their rows. A row whose copies are a large share of the file is trained
+// on, since it would decide every figure of a held-out set.
+func (t *table) addFollowers(s sets) sets {
 	const minCopies, maxShare = 10, 20
-	if t.originals == nil {
+	leaders := t.leaders()
+	if leaders == nil {
 		return s
 	}
-	counts := make([]int, len(t.originals))
+	counts := make([]int, len(leaders))
 	for _, first := range t.originals {
 		counts[first]++
 	}
@@ -117,7 +112,7 @@ func (t *table) addCopies(s sets) sets {
 			}
 		}
 	}
-	for i, first := range t.originals {
+	for i, first := range leaders {
 		*to[first] = append(*to[first], i)
 	}
 	return out
@@ -129,6 +124,9 @@ func (f sourceTables) heldOutRows(t *table, use dependence.Use, earlier *earlier
 	n := t.shape[0]
 	rows = slices.DeleteFunc(rng.Indices(n), func(i int) bool { return t.shared != nil && t.shared[i] })
 	why := "they are copies of rows that are trained on (data.copies)"
+	if others := slices.DeleteFunc(slices.Clone(rows), func(i int) bool { return t.sharesSubject != nil && t.sharesSubject[i] }); len(others) < len(rows) {
+		rows, why = others, "their subjects are trained on (data.subject)"
+	}
 	if allowed := earlier.filterFile(t, use, rows); len(allowed) < len(rows) {
 		rows, why = allowed, "this model or the one at which it begins may have been trained on them"
 	}

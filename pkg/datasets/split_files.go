@@ -55,6 +55,8 @@ func (f sourceTables) split(cfg Config, seed uint64, view View) (sets, *dependen
 	t, how := f.data, &dependence.Split{}
 	isIdentified := t.content.keys != nil
 	how.HasCopies = isIdentified && f.findCopies(cfg)
+	how.Subject = t.subject.Name
+	f.groupSubjects()
 	f.divide(cfg)
 	var earlier *earlierRows
 	switch {
@@ -77,6 +79,9 @@ func (f sourceTables) split(cfg Config, seed uint64, view View) (sets, *dependen
 	if f.test != nil {
 		if rows.test, isClean = f.heldOutRows(f.test, dependence.Tested, earlier); !isClean {
 			how.Withheld = "all test rows are training rows too: " + otherRows
+			if slices.Contains(f.test.sharesSubject, true) {
+				how.Withheld = "all test rows belong to subjects of the training: give other subjects in data.test_path, or use data.subject: none to test on known ones"
+			}
 		}
 	}
 	if isIdentified {

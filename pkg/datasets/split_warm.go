@@ -15,7 +15,7 @@ import (
 type earlierRows struct {
 	record *dependence.Record
 	keys   []uint64         // of each row, see [dependence.Numbered]
-	uses   []dependence.Use // of each row; for an original, the largest among its copies
+	uses   []dependence.Use // of each row; for a leader, the largest among its followers
 }
 
 // findEarlier returns the uses of the table's rows in a record that covers them.
@@ -28,9 +28,10 @@ func (t *table) findEarlier(record *dependence.Record) *earlierRows {
 		if use != dependence.Unseen {
 			known++
 		}
-		if t.originals != nil && t.originals[i] != i {
-			e.uses[t.originals[i]] = max(e.uses[t.originals[i]], use)
-		} else if e.keys[i] != plain[i] {
+		if leaders := t.leaders(); leaders != nil {
+			e.uses[leaders[i]] = max(e.uses[leaders[i]], use)
+		}
+		if (t.originals == nil || t.originals[i] == i) && e.keys[i] != plain[i] {
 			equal++
 		}
 	}

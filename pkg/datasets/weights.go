@@ -163,6 +163,9 @@ func (t *table) keepRows(rows []int) {
 	t.weights = selectEntries(t.weights, rows)
 	t.repeats = selectEntries(t.repeats, rows)
 	t.names = selectEntries(t.names, rows)
+	for k, c := range t.unread {
+		t.unread[k].Values = selectEntries(c.Values, rows)
+	}
 	if t.labels != nil { // A class may have lost all its rows.
 		areWords := t.classes != nil && (t.labelled == nil || t.labelled.words)
 		left := joinLabels([]*labels{{of: selectEntries(t.labels, rows), names: t.classes, words: areWords}})

@@ -246,3 +246,15 @@ def test_the_pickle_of_an_estimator_contains_its_model():
     earlier = object.__new__(kelvin.Run)
     earlier.__setstate__({"folder": "run", "_session": None})
     assert earlier.evaluation == estimator.run_.evaluation
+
+
+@pytest.mark.parametrize("read", [{"leave_out": ["person"]}, {"columns": ["x", "y"]}, {"subject": "person"}])
+def test_an_own_network_gets_only_the_columns_that_are_read(read):
+    torch = pytest.importorskip("torch")
+    random = np.random.default_rng(0)
+    frame = pd.DataFrame({"person": [f"name {i % 30}" for i in range(120)], "x": random.normal(size=120), "y": random.normal(size=120)})
+    network = torch.nn.Sequential(torch.nn.Linear(2, 4), torch.nn.SiLU(), torch.nn.Linear(4, 1))
+    short = {key: FAST[key] for key in ("evaluate", "tempering", "backend")}
+    run = kelvin.train(frame, network, steps=1, read=read, progress=False, **short)
+    assert run.energy(frame[:3]).shape == (3,)
+    assert kelvin._exporter.run_files.setting(run.folder, "data", "subject") == "person"

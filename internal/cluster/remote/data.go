@@ -44,8 +44,8 @@ func (d *DataUpload) Count() error {
 	return nil
 }
 
-// measureBlocks replaces auto in data.block_rows and data.copies. It leaves data that could fill this machine's memory to the replicas,
-// which also report faults of the data.
+// measureBlocks replaces auto in data.block_rows, data.copies and data.subject. It leaves data that could fill this machine's memory to
+// the replicas, which also report faults of the data.
 func (d *DataUpload) measureBlocks() {
 	const maxBytes = 64 << 20
 	if !model.MeasuresBlocks(d.Config) {

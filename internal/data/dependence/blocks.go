@@ -25,6 +25,8 @@ type Blocks struct {
 	// Originals has for each row the number of the first one in the file that it is a copy of, [n]; nil if the file has no copies. They are
 	// in the block of that row, and count neither in Length nor in ESS. Length is 1 if the rows depend on each other in no other way.
 	Originals []int
+	// SubjectRows is the mean number of rows of a subject, without copies; 0 if the rows have no subjects. Length then counts subjects.
+	SubjectRows float64
 }
 
 // Divide returns blocks of a length for a file of n rows with an integrated autocorrelation time. It is nil for a length below 2.
@@ -44,7 +46,7 @@ func (b *Blocks) Thinned(rows []int) *Blocks {
 	if b == nil {
 		return nil
 	}
-	out := &Blocks{Of: rng.Rows(b.Of, 1, rows), Length: b.Length, ESS: b.ESS}
+	out := &Blocks{Of: rng.Rows(b.Of, 1, rows), Length: b.Length, ESS: b.ESS, SubjectRows: b.SubjectRows}
 	if b.Originals != nil {
 		out.Originals = rng.Rows(b.Originals, 1, rows)
 	}
@@ -83,6 +85,7 @@ func Join(parts ...*Blocks) *Blocks {
 			all.Originals = append(all.Originals, part.Originals...)
 		}
 		all.Of, all.Length = append(all.Of, part.Of...), part.Length
+		all.SubjectRows = part.SubjectRows
 		all.ESS += part.ESS
 	}
 	return all
@@ -187,7 +190,7 @@ func (b *Blocks) Remeasured(rows Rows) *Blocks {
 	if minTimesInBlock*time > float64(b.Length) {
 		return b
 	}
-	return &Blocks{Of: b.Of, Length: b.Length, ESS: max(b.ESS, float64(rows.N)/time), Originals: b.Originals}
+	return &Blocks{Of: b.Of, Length: b.Length, ESS: max(b.ESS, float64(rows.N)/time), Originals: b.Originals, SubjectRows: b.SubjectRows}
 }
 
 // String has the whole content, for the keys of cached fits.

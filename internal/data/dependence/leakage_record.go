@@ -141,6 +141,7 @@ func (r *Record) Allows(use Use, keys []uint64) bool {
 // Split says how the rows of a file were split.
 type Split struct {
 	HasCopies bool   // equal rows were taken for copies
+	Subject   string // the column that names the subjects of the rows; "" for none
 	Withheld  string // why the model may have been trained on the test rows, with the way out; "" if it is not
 	// Record returns the record of a training on these rows. Its first call may read them.
 	Record func() *Record

@@ -132,6 +132,9 @@ func (b *rows) leaveUnspelled(source *cellRows) {
 	if b.Every {
 		source.spelled = append(source.spelled, b.nameFields...)
 	}
+	for _, c := range b.unread {
+		source.spelled = append(source.spelled, c.field)
+	}
 	if b.label != nil {
 		source.spelled = append(source.spelled, b.label.field)
 	}

@@ -3,6 +3,9 @@ package tables
 import (
 	"slices"
 	"strings"
+	"unicode"
+
+	"github.com/kelvin-ebm/kelvin/internal/data/cells"
 )
 
 // This file tells comments from rows that begin like one, as those of the channel #general or the order #1001 do.
@@ -31,26 +34,37 @@ func (t *reader) layoutOf(records []record) layout {
 	if first := slices.IndexFunc(rows, hasNumber); first >= 0 {
 		rows = rows[first:]
 	}
-	values, words := 0, 0
-	for _, r := range rows {
-		if r.marked || isMissing(r.fields[0]) {
-			continue
-		} else if isValue(r.fields[0]) {
-			values++
-		} else {
-			words++
-		}
-	}
 	isName := t.Every && t.asks(plain[0]) && indexOf(t.Columns, plain[0].fields[0]) < 0 // of a row to be scored, which may be anything
-	l.numeric = []bool{values > words && !isName}
+	l.numeric = []bool{t.beginWithValues(rows) && !isName}
 	for c := 1; c < l.width; c++ {
 		l.numeric = append(l.numeric, isColumnOfNumbers(rows, c))
 	}
 	return l
 }
 
-// isValue reports whether a cell is a number, or begins with a digit as a date does.
-func isValue(cell string) bool { return isNumeric(cell) || cell != "" && allDigits(cell[:1]) }
+// beginWithValues reports whether most rows without a mark begin with a number, an amount in the column's unit, or a date. Grades such
+// as 2B and addresses are words.
+func (t *reader) beginWithValues(rows []record) bool {
+	rows = slices.DeleteFunc(slices.Clone(rows), func(r record) bool { return r.marked || isMissing(r.fields[0]) })
+	var first []string
+	for _, r := range rows {
+		first = append(first, r.fields[0])
+	}
+	if !(shareOf(first, beginsLikeValue) > 0.5) {
+		return false
+	}
+	isPlain := func(cell string) bool {
+		return kindOf(cell) == number || allDigits(cell[:1]) && !strings.ContainsFunc(cell, unicode.IsLetter)
+	}
+	if t.EarlierGuesses || shareOf(first, isPlain) > 0.5 || unitOf(rows, 0) != "" {
+		return true
+	}
+	format, err := cells.DetectTimeFormat(first)
+	return format != nil || err != nil
+}
+
+// beginsLikeValue reports whether a cell is a number, or begins with a digit as a date does.
+func beginsLikeValue(cell string) bool { return isNumeric(cell) || cell != "" && allDigits(cell[:1]) }
 
 func hasNumber(r record) bool { return slices.ContainsFunc(r.fields, isNumeric) }
 
@@ -91,7 +105,7 @@ func (t *reader) marking(fields []string) marking {
 	switch {
 	case t.Comments == AllComments || !l.hasWidth(fields):
 		return markedComment
-	case l.numeric[0] && isValue(strings.TrimLeft(fields[0], commentMarks+" ")):
+	case l.numeric[0] && beginsLikeValue(strings.TrimLeft(fields[0], commentMarks+" ")):
 		return disabledRow
 	case l.numeric[0] && !isProse(tidy(fields[0])) && l.fits(fields, 1):
 		return markedEither

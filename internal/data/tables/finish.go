@@ -60,7 +60,7 @@ func (b *rows) finish() (*Table, error) {
 		return nil, refuse(b.path, Keys{}, "no row has all its numbers: %s", b.unfit[0])
 	}
 	b.noteLacking(keep, b.compact(keep, drop))
-	out.Positions = b.positions
+	out.Positions, out.Unread = b.positions, b.finishUnread()
 	for i, c := range b.columns {
 		if keep[i] {
 			out.Columns = append(out.Columns, c.name)
@@ -350,6 +350,9 @@ func (b *rows) dropRows(drop func(row int) bool) (lost int) {
 		copy(b.data[(row-lost)*width:], b.data[row*width:][:width])
 		if b.label != nil {
 			b.label.rowsOf[row-lost] = b.label.rowsOf[row]
+		}
+		for _, c := range b.unread {
+			c.Values[row-lost] = c.Values[row]
 		}
 		if b.positions != nil {
 			b.positions[row-lost] = b.positions[row]

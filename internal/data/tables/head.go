@@ -2,6 +2,7 @@ package tables
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -20,6 +21,7 @@ type head struct {
 	line   int      // the line of the sample that has the names; 0 for none
 	first  int      // the line of the sample at which the rows begin, from 1 on
 	sample []record // the rows of the sample
+	lines  headLines
 }
 
 // findHead separates names from rows. A line of words above columns of numbers has the names; lines above it are titles.
@@ -36,17 +38,18 @@ func (t *reader) findHead(records []record) (*head, error) {
 	if first < 0 {
 		first = len(remarks)
 	}
-	h, err := t.findNames(remarks[:first], body)
-	if err != nil {
+	width := t.widthOf(body)
+	body = t.belowPreamble(body)
+	h, err := t.findNames(remarks[:first], body, width)
+	if err := cmp.Or(t.checkNames(h, body, width), err); err != nil {
 		return nil, err
 	}
+	h.lines = t.findHeadLines(h, records)
 	return h, t.countRemarks(remarks, h)
 }
 
 // findNames is findHead for the lines that are no comments. remarks are the comments above them.
-func (t *reader) findNames(remarks, body []record) (*head, error) {
-	width := t.widthOf(body)
-	body = t.belowPreamble(body)
+func (t *reader) findNames(remarks, body []record, width int) (*head, error) {
 	first := slices.IndexFunc(body, hasNumber)
 	h := &head{}
 	above := body[:max(first, 0)]
@@ -54,6 +57,11 @@ func (t *reader) findNames(remarks, body []record) (*head, error) {
 		above = body[:1]
 		if t.Header != nil && !*t.Header {
 			above = nil
+		} else if t.looksLikeRow(body, width) {
+			if names, found, err := t.commentedNames(remarks, width); found && err == nil {
+				return h, h.begin(t, body, &names, width)
+			}
+			return nil, t.refuseFirstRow(body[0])
 		}
 	}
 	rows := body[len(above):]
@@ -77,7 +85,9 @@ func (t *reader) findNames(remarks, body []record) (*head, error) {
 		end += t.unitsAmong(body[end:])
 		return h, h.begin(t, body[end:], &names, width)
 	}
-	if names, ok := t.commented(remarks, width); ok {
+	if names, found, err := t.commentedNames(remarks, width); err != nil {
+		return nil, err
+	} else if found {
 		return h, h.begin(t, body[t.unitsAmong(body):], &names, width)
 	}
 	isHeader, err := t.judgeFirst(body, width)
@@ -404,24 +414,21 @@ func indexOf(names []string, name string) int {
 	return i
 }
 
-// commented reads the names of the columns from the comments above the rows: from the last comment, as numpy.savetxt writes them, or from
-// Weka's attributes.
-func (t *reader) commented(remarks []record, width int) (record, bool) {
-	if len(remarks) == 0 {
+// namesOfComment returns the record with the line of a comment if it has a different word for each column.
+func namesOfComment(names, comment record, width int) (record, bool) {
+	unique := slices.Compact(slices.Sorted(slices.Values(names.fields)))
+	if len(names.fields) != width || len(unique) != width || slices.ContainsFunc(unique, func(name string) bool {
+		k := kindOf(name)
+		return k != word && k != other || strings.HasSuffix(name, ":") // as in "Source: WHO"
+	}) {
 		return record{}, false
 	}
-	last := remarks[len(remarks)-1]
-	named := func(names record) (record, bool) {
-		unique := slices.Compact(slices.Sorted(slices.Values(names.fields)))
-		if len(names.fields) != width || len(unique) != width || slices.ContainsFunc(unique, func(name string) bool {
-			k := kindOf(name)
-			return k != word && k != other || strings.HasSuffix(name, ":") // as in "Source: WHO"
-		}) {
-			return record{}, false
-		}
-		names.line, names.columns = last.line, make([]int, width)
-		return names, true
-	}
+	names.line, names.columns = comment.line, slices.Repeat([]int{1}, width)
+	return names, true
+}
+
+// attributeNames reads the names of the columns from Weka's attributes among the comments.
+func (t *reader) attributeNames(remarks []record, width int) (record, bool) {
 	var attributes []string
 	for _, r := range remarks {
 		text := strings.Join(r.fields, string(t.comma))
@@ -434,20 +441,23 @@ func (t *reader) commented(remarks []record, width int) (record, bool) {
 			attributes = append(attributes, strings.TrimSpace(name))
 		}
 	}
-	if names, ok := named(record{fields: attributes}); ok {
-		return names, true
+	if attributes == nil {
+		return record{}, false
 	}
-	for _, r := range slices.Backward(remarks[max(0, len(remarks)-2):]) { // units may follow the names
-		text := tidy(strings.TrimLeft(strings.Join(r.fields, string(t.comma)), "#%!;/ "))
-		for _, s := range append([]separator{{"", t.comma}}, separators...) {
-			if names := t.split([]byte(text), true, s.comma); len(names) == 1 {
-				if names, ok := named(names[0]); ok {
-					return names, true
-				}
+	return namesOfComment(record{fields: attributes}, remarks[len(remarks)-1], width)
+}
+
+// namesInComment reads the names from a comment, as numpy.savetxt writes them, and returns what separates them.
+func (t *reader) namesInComment(comment record, width int) (names record, comma rune, ok bool) {
+	text := tidy(strings.TrimLeft(strings.Join(comment.fields, string(t.comma)), "#%!;/ "))
+	for _, s := range append([]separator{{"", t.comma}}, separators...) {
+		if lines := t.split([]byte(text), true, s.comma); len(lines) == 1 {
+			if names, ok := namesOfComment(lines[0], comment, width); ok {
+				return names, s.comma, true
 			}
 		}
 	}
-	return record{}, false
+	return record{}, 0, false
 }
 
 // begin sets where the rows begin, and the names of the columns; names is nil if the file has none.

@@ -52,6 +52,11 @@ func (t *reader) countJoined(fields []string, line int) error {
 		return nil
 	}
 	t.joined.add(line+1, breaks)
+	if t.Multiline != nil && *t.Multiline {
+		return nil
+	} else if t.Multiline != nil {
+		return refuse(t.at(line, 1), Keys{}, "a quote is only closed in line %d, and data.multiline is false: %s", line+breaks, quoteRemedy)
+	}
 	rows := 0
 	for text := range strings.SplitSeq(strings.Join(fields, string(t.comma)), "\n") {
 		cells := strings.Split(text, string(t.comma))
@@ -65,7 +70,7 @@ func (t *reader) countJoined(fields []string, line int) error {
 	if rows < 2 || t.EarlierLines {
 		return nil
 	}
-	return refuse(t.at(line, 1), Keys{}, "a quote is only closed in line %d, and makes one cell of %d lines that look like rows: %s", line+breaks, rows, quoteRemedy)
+	return refuse(t.at(line, 1), Keys{}, "a quote is only closed in line %d, and makes one cell of %d lines that look like rows: %s; data.multiline: true reads such cells", line+breaks, rows, quoteRemedy)
 }
 
 const quoteRemedy = `remove it, or write it as "" within a cell in quotes`

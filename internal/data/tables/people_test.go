@@ -35,7 +35,7 @@ func TestHabitsOfPeopleAndPrograms(t *testing.T) {
 		{"two lines of names", "A,A,B,B\nx,y,x,y\n1,2,3,4\n5,6,7,8\n", Options{}, "A x A y B x B y | 1 2 3 4 | 5 6 7 8", []string{"lines 1 to 2 name the columns together"}},
 		{"groups that are named once", "A,,B,\nx,y,x,y\n1,2,3,4.5\n5,6,7,8\n", Options{}, "A x A y B x B y | 1 2 3 4.5 | 5 6 7 8", []string{"lines 1 to 2"}},
 		{"pandas' columns of two levels", ",A,A,B\n,x,y,x\nid,,,\n0,1,2,3.5\n1,5,6,7.5\n", Options{}, "A x A y B x | 1 2 3.5 | 5 6 7.5", []string{"lines 1 to 2", "column id"}},
-		{"questions below their codes", "Q1,Q2\nHow long?,How often?\n1.5,2\n2.5,3\n", Options{}, "Q1 Q2 | 1.5 2 | 2.5 3", []string{"line 2 below the names"}},
+		{"questions below their codes", "Q1,Q2\nHow long?,How often?\n1.5,2\n2.5,3\n", Options{Header: new(true)}, "Q1 Q2 | 1.5 2 | 2.5 3", []string{"line 2 below the names"}},
 		{"one name twice", "x,x\n1.5,2\n2.5,3\n", Options{}, "x x.1 | 1.5 2 | 2.5 3", []string{"two columns are called x"}},
 		{"files that were joined", "x,y\n1.5,2\nx,y\n2.5,3\n", Options{}, "x y | 1.5 2 | 2.5 3", []string{"line 3 has the names of the columns again"}},
 
@@ -51,7 +51,7 @@ func TestHabitsOfPeopleAndPrograms(t *testing.T) {
 
 		{"what the World Bank says above its tables", "\"Data Source\",\"WDI\",\n\n\"Last Updated\",\"2024-01-15\",\n\n\"Country\",\"Code\",\"1960\",\"1961\",\nAruba,ABW,54608,55811,\nAngola,AGO,5357195,5441333,\n", Options{}, "1960 1961 | 54608 55811 | 5.357195e+06 5.441333e+06", []string{"line 1 above", "line 3 above", "columns Country, Code"}},
 		{"what an oscilloscope says above its samples", "Model,2002A\nFirmware,2.35\nTime,A,B\ns,V,V\n-0.5,0.12,1.5\n0.5,0.14,1.25\n", Options{}, "Time A B | -0.5 0.12 1.5 | 0.5 0.14 1.25", []string{"line 1 above", "line 2 above", "line 4 below"}},
-		{"a buoy's two lines of comments", "#YY WDIR WSPD\n#yr m/s m/s\n1.5 210 5.5\n2.5 220 6.5\n", Options{}, "YY WDIR WSPD | 1.5 210 5.5 | 2.5 220 6.5", []string{"comments are left out: line 1"}},
+		{"a buoy's two lines of comments", "#YY WDIR WSPD\n#yr m/s m/s\n1.5 210 5.5\n2.5 220 6.5\n", Options{}, "YY WDIR WSPD | 1.5 210 5.5 | 2.5 220 6.5", []string{"comments are left out: line 2"}},
 		{"what MySQL prints", "+----+------+\n| id | x    |\n+----+------+\n|  1 | 0.25 |\n|  2 | 0.50 |\n+----+------+\n2 rows in set\n", Options{}, "x | 0.25 | 0.5", []string{"comments are left out: line 1, line 3, line 6", "line 7 below", "column id"}},
 		{"what pandas prints of groups", "         mean   std\nkind               \nsetosa  5.006  0.35\nvirgin  6.588  0.63\n", Options{}, "mean std | 5.006 0.35 | 6.588 0.63", []string{"names of the rows"}},
 

@@ -135,7 +135,7 @@ func (t *reader) plan(h *head) (*rows, error) {
 			b.nameFields = []int{i}
 		}
 	}
-	return b, nil
+	return b, b.planUnread(sample, read)
 }
 
 // categories returns the columns that data.categories selects.

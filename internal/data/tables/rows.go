@@ -39,6 +39,7 @@ type rows struct {
 	n       int
 	needed  int // the smallest number of fields in a row: up to the last column that is read
 	label   *labels
+	unread  []*unreadColumn
 	telling []int // the fields of columns without numbers: their words tell what a row is
 	sums    []*sumRow
 	footers []footer
@@ -162,6 +163,11 @@ func (b *rows) add(r lines, fields []string) error {
 			return err
 		}
 	}
+	if !records && width > 0 {
+		if is, err := b.repeatsHead(fields, lineOf); is || err != nil {
+			return err
+		}
+	}
 	place := func(field int) string {
 		line, column := r.FieldPos(max(0, min(field, len(fields)-1)))
 		return b.at(line+b.line, column)
@@ -215,7 +221,7 @@ func (b *rows) add(r lines, fields []string) error {
 			return nil
 		}
 		if !b.Every {
-			return fault
+			return b.adviseOnLine(fault, fields, lineOf())
 		}
 	}
 	if fault == nil && sum == nil && numbers == 0 && !records && width < b.needed && b.Missing != "drop" && !b.Every && len(fields) == 1 {
@@ -266,6 +272,9 @@ func (b *rows) add(r lines, fields []string) error {
 		}
 		line, column := r.FieldPos(max(0, min(b.label.field, len(fields)-1)))
 		b.label.add(cell, line+b.line, column)
+	}
+	for _, c := range b.unread {
+		c.add(fields)
 	}
 	if b.Every {
 		b.keep(fields, at, numbers == len(b.columns), fault)

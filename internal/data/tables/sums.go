@@ -154,27 +154,8 @@ func (b *rows) leaveOutSums() error {
 		}
 		return nil
 	}
-	b.take(func(row int) bool { return !gone[row] })
+	b.dropRows(func(row int) bool { return gone[row] })
 	return nil
-}
-
-// take keeps the rows for which right is true.
-func (b *rows) take(right func(row int) bool) {
-	width, rows := len(b.columns), 0
-	for row := range b.n {
-		if !right(row) {
-			continue
-		}
-		copy(b.data[rows*width:], b.data[row*width:(row+1)*width])
-		if b.label != nil {
-			b.label.rowsOf[rows] = b.label.rowsOf[row]
-		}
-		rows++
-	}
-	b.n, b.data = rows, b.data[:rows*width]
-	if b.label != nil {
-		b.label.rowsOf = b.label.rowsOf[:rows]
-	}
 }
 
 // moments has the moments and limits of the numbers of a column.

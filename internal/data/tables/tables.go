@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/cells"
+	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
@@ -27,11 +28,13 @@ type Options struct {
 	Decimal   string   // point or comma
 	Encoding  string   // see usertext.NewReader
 	Comments  string   // which lines with the mark of a comment are one: [AutoComments], also for "", [AllComments] or [NoComments]
+	Multiline *bool    // whether a cell in quotes may have several lines; nil: unless they look like rows
 	Skip      int      // the number of lines above the table
 	Header    *bool    // whether a line has the names of the columns
 	Columns   []string // the columns to read, in this order
 	Labels    string   // the column of the classes
 	Weights   string   // the column of the weights, which may have any size; rows whose weight is 0 or missing are left out
+	Subject   string   // a column for [Table.Unread], or auto for all that may name subjects
 	LeaveOut  []string // columns that are not data, by name or by a pattern such as sensor_*
 	Missing   string   // keep keeps rows that lack a value, drop leaves them out, refuse makes them a fault, and "" leaves out up to a quarter
 
@@ -48,6 +51,8 @@ type Options struct {
 	Earlier bool
 	// EarlierLines is for such runs too: the first rows of a text are comments if they begin like one, and quotes among them are not checked.
 	EarlierLines bool
+	// EarlierGuesses is for such runs too: a line that could be a title, names or a row is not refused, and names among rows of words are rows.
+	EarlierGuesses bool
 	// Whole reports whether the numbers of a column must be whole.
 	Whole func(column string) bool
 	// Discrete says that few different values are expected. With Words, a column that has words or empty cells is data too: each word
@@ -75,6 +80,8 @@ type Table struct {
 
 	Times map[string]cells.TimeFormat // of the columns of dates and times, by their names; nil for none
 
+	Unread []dependence.Candidate // with Options.Subject: columns that need not be data
+
 	Positions []int // with Options.Weights: the index of each row among all rows of the file
 
 	Names []string       // with Options.Every: the names of the rows, nil if the file has none
@@ -86,21 +93,22 @@ type Table struct {
 // reader has the state while a table is read.
 type reader struct {
 	Options
-	path    string
-	source  source
-	index   []int // see [Cells.Index]
-	comma   rune
-	open    doubt // whether the file may be one column of numbers with decimal commas
-	sample  []byte
-	raw     []byte // the sample before a cleaner
-	skipped int    // lines above the sample
-	unclean bool   // comments or formulas contain quotes, see cleaner
-	numbers *numbers
-	notes   []string
-	advice  Keys
-	placeOf func(line, column int) string // the name of a cell in messages if it is not line:column; else nil
-	marked  []float32                     // the numbers that stand for a missing value
-	largest float64
+	path         string
+	source       source
+	index        []int // see [Cells.Index]
+	comma        rune
+	open         doubt // whether the file may be one column of numbers with decimal commas
+	sample       []byte
+	raw          []byte   // the sample before a cleaner
+	skipped      int      // lines above the sample
+	skippedLines []record // the last ones of Options.Skip in a text, with the line 0
+	unclean      bool     // comments or formulas contain quotes, see cleaner
+	numbers      *numbers
+	notes        []string
+	advice       Keys
+	placeOf      func(line, column int) string // the name of a cell in messages if it is not line:column; else nil
+	marked       []float32                     // the numbers that stand for a missing value
+	largest      float64
 
 	layout                                layout // of a text
 	remarks, disabled, markedRows, joined tally  // see [marking] and countJoined; remarks includes disabled
@@ -155,9 +163,14 @@ func ReadHead(r io.Reader, path string, o Options) (Head, error) {
 
 // readHead takes the sample, and finds the form of the table from it. whole says that the sample is the rest of the text.
 func (t *reader) readHead(text *bufio.Reader) (h *head, whole bool, err error) {
+	var skipped [][]byte
 	for ; t.skipped < t.Skip; t.skipped++ {
-		if err := skipLine(text); err != nil {
+		line, err := text.ReadBytes('\n')
+		if err != nil {
 			return nil, false, fmt.Errorf("%s: data.skip: %d, but the file has %d lines", t.path, t.Skip, t.skipped)
+		}
+		if t.Skip-t.skipped <= maxTitleLines {
+			skipped = append(skipped, line)
 		}
 	}
 	sample, whole, err := takeSample(text)
@@ -181,6 +194,12 @@ func (t *reader) readHead(text *bufio.Reader) (h *head, whole bool, err error) {
 		}
 		if err := t.checkQuotes(records, whole); err != nil {
 			return nil, false, err
+		}
+	}
+	for _, line := range skipped {
+		for _, r := range t.split(line, true, t.comma) {
+			r.line = 0
+			t.skippedLines = append(t.skippedLines, r)
 		}
 	}
 	if h, err = t.findHead(records); err != nil {
@@ -228,14 +247,6 @@ func (t *reader) from(line int) []byte {
 		rest = rest[bytes.IndexByte(rest, '\n')+1:]
 	}
 	return rest
-}
-
-func skipLine(text *bufio.Reader) error {
-	for {
-		if _, err := text.ReadSlice('\n'); !errors.Is(err, bufio.ErrBufferFull) {
-			return err
-		}
-	}
 }
 
 // findForm finds the separator and the decimal mark, and splits the sample.

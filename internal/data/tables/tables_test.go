@@ -81,7 +81,7 @@ func TestWhatIsCertainIsRead(t *testing.T) {
 		{"classes that look alike", "x,kind\n1,a\n2,A\n3,b\n4,b\n", Options{Labels: "kind"}, `x | 1 =1 | 2 =0 | 3 =2 | 4 =2 ["A" "a" "b"]`, []string{`"A" and "a" look alike`}},
 		{"a line of words that ends early", "x,y\na,b\na\n", Options{Discrete: true, Words: true}, "x y | 0 1 | 0 0", []string{"line 3 has 1 of 2 fields"}},
 		{"classes of names and numbers", "x,k\n1,a\n2,5\n", Options{Labels: "k"}, `x | 1 =1 | 2 =0 ["5" "a"]`, nil},
-		{"descriptions below the names", "x,y,kind\nlength of it,width,name\n1,2,a\n2,3,a\n", Options{}, "x y | 1 2 | 2 3", []string{"line 2 below the names", "column kind is text"}},
+		{"descriptions below the names", "x,y,kind\nlength of it,width,name\n1,2,a\n2,3,a\n", Options{Header: new(true)}, "x y | 1 2 | 2 3", []string{"line 2 below the names", "column kind is text"}},
 		{"one class alone is a column of text", "x,kind\n1,a\n2,a\n", Options{}, "x | 1 | 2", []string{"column kind is text: left out"}},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
@@ -123,7 +123,7 @@ func TestWhatIsAmbiguousIsRefused(t *testing.T) {
 		{"two units", "x,y\n5 kg,1\n5 lb,2\n", Options{}, []string{"a number with a unit"}},
 		{"numbers among text", "x,ticket\n1,A5\n2,113\n", Options{}, []string{"x.csv:2:3:", `"A5"`, `column "ticket"`}},
 		{"a column without values", "x,y\n1,\n2,\n", Options{}, []string{"x.csv:2:3:", "column y has no values", `data.leave_out: ["y"]`}},
-		{"a word among few numbers", "x,kind\nlength,name\n1,a\n2,a\n", Options{}, []string{"x.csv:2:1:", `"length", want a number`}},
+		{"a word among few numbers", "x,kind\nlength,name\n1,a\n2,a\n", Options{Header: new(true)}, []string{"x.csv:2:1:", `"length", want a number`}},
 		{"a file that was cut", "x,y\n1.5,2\n3", Options{}, []string{"x.csv:3:1:", "1 fields, want 2", "data.missing: drop"}},
 		{"words below that are followed by rows", "x,y\n1,2\nnonsense\n3,4\n", Options{}, []string{"x.csv:3:1:", `"nonsense"`}},
 		{"nothing is left", "x,y\n1,\n,2\n", Options{Missing: "drop"}, []string{"leaves no row"}},

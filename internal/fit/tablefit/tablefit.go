@@ -168,7 +168,13 @@ func newTable(values []float64, dim int, o Options) *table {
 		if slices.ContainsFunc(o.Categories, func(c [2]int) bool { return j >= c[0] && j < c[0]+c[1] }) {
 			continue
 		}
-		number, column := columns.Number{At: j}, t.column(j, t.Originals)
+		judged := o.Blocks.OncePerSubject(t.Originals, func(i int) float64 {
+			if t.lacks(i, j) {
+				return math.NaN()
+			}
+			return values[i*dim+j]
+		})
+		number, column := columns.Number{At: j}, t.column(j, judged)
 		if c, derived := o.derived(j); derived {
 			number = columns.DerivedNumber(c)
 		} else {

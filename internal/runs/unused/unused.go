@@ -11,6 +11,7 @@
 package unused
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -38,6 +39,7 @@ type table struct {
 	path, key string
 	sheet     *cells.Sheet
 	unused    []int // indices of its columns
+	subject   int   // the one among these that names the subjects; −1 for none
 }
 
 // Withhold returns the copies for an experiment. There are none for data that are no tables or cannot be read. After an error, as for a
@@ -62,11 +64,19 @@ func Withhold(cfg *experiment.Config) (Copies, error) {
 	if err != nil || copies.Columns == nil {
 		return copies, err
 	}
+	pseudonyms := makePseudonyms(tables)
 	// A column that was left out for its many values needs as many placeholders. Others would become categories or classes by them.
 	for _, allDiffer := range []bool{false, true} {
 		files, rows := map[string][]byte{}, 0
 		for _, t := range tables {
-			if files[t.path], err = t.rewrite(cfg.Data.Dataset, t.makePlaceholders(rows, allDiffer)); err != nil {
+			cells := t.makePlaceholders(rows, allDiffer)
+			if t.subject >= 0 {
+				cells[t.subject] = func(row int) string {
+					cell := strings.TrimSpace(t.sheet.Row(row)[t.subject])
+					return cmp.Or(pseudonyms[cell], cell)
+				}
+			}
+			if files[t.path], err = t.rewrite(cfg.Data.Dataset, cells); err != nil {
 				return copies, fmt.Errorf("%s: %w", t.path, err)
 			}
 			rows += len(t.sheet.Rows)
@@ -104,7 +114,7 @@ func readTables(cfg *experiment.Config, data *datasets.Dataset) (tables []table,
 		}
 		for _, path := range paths {
 			keys := datasets.Config{Dataset: of.Dataset, Path: path, Sheet: of.Sheet, Separator: of.Separator, Decimal: of.Decimal, Encoding: of.Encoding,
-				Comments: of.Comments, EarlierText: of.EarlierText, Skip: of.Skip, Header: of.Header, MissingValues: of.MissingValues, States: of.States}
+				Comments: of.Comments, Multiline: of.Multiline, EarlierText: of.EarlierText, Skip: of.Skip, Header: of.Header, MissingValues: of.MissingValues, States: of.States}
 			rows, err := datasets.AboutOf(data, nil).ToScore(keys, cfg.Seed, "", datasets.View{Flat: true, Gaps: "fill"})
 			if err != nil {
 				return tables, err
@@ -112,7 +122,7 @@ func readTables(cfg *experiment.Config, data *datasets.Dataset) (tables []table,
 			if rows.Sheet == nil {
 				return tables, fmt.Errorf("%s: its cells cannot be read as text", path)
 			}
-			t := table{path: path, key: file.Key, sheet: rows.Sheet}
+			t := table{path: path, key: file.Key, sheet: rows.Sheet, subject: -1}
 			for j, name := range t.sheet.Names {
 				isNamed := slices.ContainsFunc(used, func(u string) bool {
 					return u != "" && usertext.Fold(u) == usertext.Fold(name) || u == strconv.Itoa(j+1)
@@ -121,6 +131,9 @@ func readTables(cfg *experiment.Config, data *datasets.Dataset) (tables []table,
 				isClass := of.Labels == "" && data.ClassNames != nil && !slices.ContainsFunc(cells, func(cell string) bool { return !slices.Contains(data.ClassNames, usertext.Compose(cell)) })
 				if !isNamed && !isClass && !slices.Contains(t.sheet.Fields, j) && len(cells) > 0 {
 					t.unused = append(t.unused, j)
+					if data.Split != nil && name == data.Split.Subject {
+						t.subject = j
+					}
 				}
 			}
 			tables = append(tables, t)
@@ -156,14 +169,47 @@ func (t table) makePlaceholders(earlier int, allDiffer bool) placeholders {
 		case !slices.ContainsFunc(cells, isWord):
 			out[j] = func(row int) string { return strconv.Itoa(earlier + row + 1) }
 		case allDiffer || 2*len(slices.Compact(slices.Sorted(slices.Values(cells)))) > len(cells):
-			out[j] = func(row int) string { // without digits, which could be read as a number with a unit
-				return withheld + "-" + strings.Map(func(digit rune) rune { return digit - '0' + 'a' }, strconv.Itoa(earlier+row))
-			}
+			out[j] = func(row int) string { return numberedWord(earlier + row) }
 		default:
 			out[j] = func(int) string { return withheld }
 		}
 	}
 	return out
+}
+
+// numberedWord returns a placeholder without digits, which could be read as a number with a unit.
+func numberedWord(n int) string {
+	return withheld + "-" + strings.Map(func(digit rune) rune { return digit - '0' + 'a' }, strconv.Itoa(n))
+}
+
+// makePseudonyms returns a placeholder for each subject, since the split needs to know which rows belong together. Numbers become their
+// ranks, and words are numbered as they appear.
+func makePseudonyms(tables []table) map[string]string {
+	var names []string
+	for _, t := range tables {
+		if t.subject >= 0 {
+			names = append(names, slices.DeleteFunc(t.listCells(t.subject), datasets.IsMissing)...)
+		}
+	}
+	areWords := slices.ContainsFunc(names, isWord)
+	if !areWords {
+		value := func(name string) float64 {
+			v, _ := strconv.ParseFloat(name, 64) // It is no word.
+			return v
+		}
+		slices.SortFunc(names, func(a, b string) int { return cmp.Compare(value(a), value(b)) })
+	}
+	pseudonyms := map[string]string{}
+	for _, name := range names {
+		switch {
+		case pseudonyms[name] != "":
+		case areWords:
+			pseudonyms[name] = numberedWord(len(pseudonyms))
+		default:
+			pseudonyms[name] = strconv.Itoa(len(pseudonyms) + 1)
+		}
+	}
+	return pseudonyms
 }
 
 func isWord(cell string) bool {
