@@ -47,10 +47,14 @@ func (m tableRecipe) findRules() (*rules.Set, error) {
 	limit := min(maxRuleRows, max(1, subset.MaxBlock/m.model.Data.Dim))
 	stride := (len(distinctRows(m.model.Data)) + limit - 1) / limit
 	var rows [][]float64
+	var subjects []int
 	for _, d := range sets { // Among copies, any column would determine all others.
 		for k, i := range distinctRows(d) {
 			if k%max(1, stride) == 0 {
 				rows = append(rows, m.table.cellRow(set, d, i))
+				if d.Blocks != nil && d.Blocks.SubjectRows > 0 {
+					subjects = append(subjects, d.Blocks.Of[i])
+				}
 			}
 		}
 	}
@@ -71,6 +75,9 @@ func (m tableRecipe) findRules() (*rules.Set, error) {
 				set.Confirm(row)
 			}
 		}
+		if len(subjects) == len(rows) {
+			set.RemoveLookupsOfSubjects(rows, subjects)
+		}
 		if m.model.Config.Data.TestPath == "" && !m.model.ownRows {
 			for row := range m.table.cellRows(set, m.model.Test) {
 				set.Refute(row)
@@ -80,6 +87,9 @@ func (m tableRecipe) findRules() (*rules.Set, error) {
 	if err := set.Edit(entries, rows); err != nil {
 		return nil, advice.Keyf("model.rules", "%w", err)
 	}
+	set.FitUnseen(func(c rules.Column) bool {
+		return slices.ContainsFunc(m.model.Data.Categories, func(of datasets.Category) bool { return of.At == c.At && of.Rare != nil })
+	})
 	return set, nil
 }
 

@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/floats"
+
 	"github.com/kelvin-ebm/kelvin/internal/data/rules"
 )
 
@@ -75,6 +77,10 @@ func (t *Transform) Complete(z, given []float64) (cells []float64, logWeight flo
 		if !math.IsNaN(v) {
 			cells[j] = v
 		}
+	}
+	const digits = 1 << 10                                                // The later digits of a draw are uniform, whatever its distribution is.
+	if _, uniform := math.Modf(digits * floats.Norm(z, 1)); uniform < 1 { // It is NaN for a draw that is not finite.
+		t.Rules.DrawUnseen(cells, given, uniform)
 	}
 	logWeight, rejectedBy = t.Rules.Complete(cells, given)
 	return cells, logWeight, rejectedBy

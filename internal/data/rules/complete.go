@@ -101,8 +101,11 @@ func (s *Set) Complete(row, given []float64) (logWeight float64, rejectedBy *Rul
 		missing, k := r.missingSources(given)
 		switch {
 		case !r.Derives:
+		case math.IsNaN(given[r.Target]) && s.unseenShare(r, given) == 1: // see DrawUnseen
 		case math.IsNaN(given[r.Target]):
 			s.derive(r, row)
+		case missing > 0 && r.Kind == Lookup:
+			logWeight += s.logUnseen(r, row)
 		case missing > 0 && r.slope(row, k) != 0:
 			j, slope := r.Sources[k], r.slope(row, k)
 			radius, needed := nearby*s.Columns[j].Std, max(s.Columns[r.Target].Interval()/math.Abs(slope), s.Columns[j].Step)

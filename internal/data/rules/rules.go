@@ -82,6 +82,7 @@ type Rule struct {
 	Part    string    `json:"part,omitempty"`   // of a date, see calendarParts
 	Keys    []float64 `json:"keys,omitempty"`   // of a lookup: the values of the source, increasing
 	Values  []float64 `json:"values,omitempty"` // and those of the target
+	Unseen  *Unseen   `json:"unseen,omitempty"` // of a lookup that derives; nil in earlier models, where any target of an unseen key costs nothing
 	If      Test      `json:"if,omitzero"`      // of the source of an implication or an empty cell
 	Then    Test      `json:"then,omitzero"`    // of the target of an implication
 }
@@ -227,7 +228,7 @@ func (s *Set) breaks(r *Rule, row []float64) bool {
 		return r.If.holds(source)
 	case Lookup:
 		i, seen := slices.BinarySearch(r.Keys, source)
-		return seen && math.Abs(target-r.Values[i]) > min(singleRounding*math.Abs(target), s.Columns[r.Target].Interval()/2)
+		return seen && s.unseenShare(r, row) == 0 && math.Abs(target-r.Values[i]) > min(singleRounding*math.Abs(target), s.Columns[r.Target].Interval()/2)
 	case Calendar:
 		v, _ := s.formula(r, row)
 		return v != target
@@ -254,7 +255,11 @@ func (s *Set) LogFactor(row []float64) float64 {
 	if s == nil {
 		return 0
 	}
-	return -s.LogKept - float64(BreachCost*float64(len(s.Broken(row))))
+	factor := -s.LogKept - float64(BreachCost*float64(len(s.Broken(row))))
+	for i := range s.Rules {
+		factor += s.logUnseen(&s.Rules[i], row)
+	}
+	return factor
 }
 
 // Validate returns the first fault of a set that was read from a file, for rows of dim numbers.
@@ -284,7 +289,7 @@ func (s *Set) Validate(dim int) error {
 		default:
 			complete = false
 		}
-		if !complete || outside(r.Target) || slices.ContainsFunc(r.Sources, outside) {
+		if !complete || r.Unseen != nil && (r.Kind != Lookup || !(r.Unseen.Scale > 0)) || outside(r.Target) || slices.ContainsFunc(r.Sources, outside) {
 			return fmt.Errorf("rules.rules[%d]: %q of the kind %q, want a known kind with all its fields, and columns below %d", i, r.Text, r.Kind, len(s.Columns))
 		}
 	}

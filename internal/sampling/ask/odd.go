@@ -107,6 +107,12 @@ func (p *Product) logAlone(row []float64, j int) float64 {
 	case c.Values != nil && (lead.Transform == nil || row[j] < 0):
 		return -math.Log(float64(len(c.Values)))
 	}
+	at := slices.Index(lead.cellOf, j)
+	if unseen := lead.rules().UnseenOf(p.inLead(row), at); unseen != nil {
+		interval := lead.rules().Columns[at].Interval()
+		usual := unseen.LogMass(row[j], interval) - math.Log(interval)
+		return floats.LogSumExp([]float64{math.Log(1-wide) + usual, math.Log(wide) + logWide(row[j]-unseen.Centre, unseen.Scale, 1)})
+	}
 	alone := slices.Repeat([]float64{math.NaN()}, len(row))
 	alone[j] = row[j]
 	box, logScale, _ := lead.box(lead.expand(p.inLead(alone)))
@@ -118,12 +124,17 @@ func (p *Product) logAlone(row []float64, j int) float64 {
 	usual, other := 0.0, -math.Log(float64(len(c.Values)))
 	if c.Values != nil {
 		_, usual = p.mixture.Given(box).Resampled(rng.New(0, rng.Sample, 0, proposalStream), 32, 1)
-	} else { // Cauchy's distribution, three standard deviations wide
+	} else {
 		usual = normals.LogMarginal(q, c.At, box.Lo[c.At], box.Hi[c.At])
 		z, slope := lead.coordinate(c.At, row[j])
-		width := 3 * p.spread.Std[c.At]
-		t := (z - p.spread.Mean[c.At]) / width
-		other = math.Log(math.Abs(slope) / (math.Pi * width * (1 + t*t)))
+		other = logWide(z-p.spread.Mean[c.At], p.spread.Std[c.At], slope)
 	}
 	return floats.LogSumExp([]float64{math.Log(1-wide) + usual + logScale, math.Log(wide) + other})
+}
+
+// logWide returns the log density of a value under Cauchy's distribution, three standard deviations wide, in a coordinate with a slope.
+func logWide(offset, std, slope float64) float64 {
+	width := 3 * std
+	t := offset / width
+	return math.Log(math.Abs(slope) / (math.Pi * width * (1 + t*t)))
 }
