@@ -53,6 +53,64 @@ func TestARunKeepsTheRowsThatAnEarlierVersionRead(t *testing.T) {
 	}
 }
 
+// Earlier versions took a title with a comma for the names.
+func TestARunKeepsTheNamesThatAnEarlierVersionGuessed(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	write(t, filepath.Join(dir, "t.csv"), "Weather, Ohio\n\ntemp,rain\n"+strings.Join(modeltest.NormalLines(1, 40, 2), ""))
+	cfg := modeltest.ParseOnFiles(t, dir, "{dataset: csv, path: t.csv}", "model: {kind: mlp, hidden: [4]}")
+	if _, err := model.Build(cfg, nil, nil); err == nil || !strings.Contains(err.Error(), "data.skip: 2") {
+		t.Errorf("%v, want a new run refused", err)
+	}
+	earlier := cfg.Clone()
+	earlier.Data.EarlierGuesses = true
+	trained, err := model.Build(earlier, nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	facts, err := trained.Facts()
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := model.BuildFrom(cfg, model.Own{}, facts, true)
+	if err != nil || p.Missing != nil || p.Changed != "" || p.RowsSeen() != facts.Data.Checksum || !strings.Contains(p.RowsNote(), "are guessed") {
+		t.Errorf("%v, want the rows of the training and a note", err)
+	}
+}
+
+func TestWhatAPatientHasOnceMakesNoRulesAndNoPointMasses(t *testing.T) {
+	t.Parallel()
+	dir, text := t.TempDir(), "patient,age,height,pulse\n"
+	own, pulses := modeltest.NormalLines(1, 60, 2), modeltest.NormalLines(2, 60*8, 1)
+	for i, pulse := range pulses {
+		text += fmt.Sprintf("%d,%s,%s", i%60, strings.TrimSpace(own[i%60]), pulse)
+	}
+	write(t, filepath.Join(dir, "t.csv"), text)
+	m, err := model.Build(modeltest.ParseOnFiles(t, dir, "{dataset: csv, path: t.csv}", "model: {hidden: [4], components: 2}"), nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if age := m.Table().Transform().Numbers[1]; m.Config.Data.Subject != "patient" || m.Table().Rules() != nil || age.Masses != nil {
+		t.Errorf("the subject %q, the rules %q and %d point masses, want patient and neither", m.Config.Data.Subject, m.Table().Rules().Texts(), len(age.Masses))
+	}
+}
+
+func TestABatchWhoseActivationsDoNotFitIsRefused(t *testing.T) {
+	t.Parallel()
+	const rows, hidden = 1_000_000, 1024
+	m, err := model.Build(modeltest.ParseOnFiles(t, t.TempDir(), "{dataset: two_moons, samples: 100, test_samples: 10}",
+		fmt.Sprintf("model: {kind: mlp, hidden: [%d], base: gaussian}", hidden), fmt.Sprint("train.batch=", rows), "tempering.chains=16", "backend.kind=go"), nil, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := m.CheckMemory(4 * rows * hidden / 2); err == nil || !strings.HasPrefix(err.Error(), "train.batch: ") {
+		t.Errorf("%v, want the key of the batch", err)
+	}
+	if err := m.CheckMemory(4 * rows * hidden * 4); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestCopiesDoNotChangeTheMixture(t *testing.T) {
 	t.Parallel()
 	lines := modeltest.NormalLines(1, 150, 4)

@@ -2,19 +2,24 @@ package model
 
 import (
 	"cmp"
+	"context"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // CheckMemory returns an error if the parameters and their gradient alone, in float32, need more than total bytes, or the rows of one
-// shard do; 0 if not known. Without this check, the program would be killed without an explanation.
+// shard or their activations do; 0 if not known. Without this check, the program would be killed without an explanation.
 func (m *Model) CheckMemory(total int64) error {
 	n := models.NumParams(m.Network)
 	need := 2 * 4 * float64(n)
 	if total == 0 || need <= float64(total) {
-		return m.checkRowMemory(total)
+		if err := m.checkRowMemory(total); err != nil {
+			return err
+		}
+		return m.checkActivations(total)
 	}
 	way := "a smaller model"
 	if m.Config.Model.Kind == "pairwise" && !m.Own {
@@ -43,6 +48,30 @@ func (m *Model) checkRowMemory(total int64) error {
 	}
 	if err := hostmem.Check(rungs*float64(cfg.Buffer.Size)/shards, bytes, total); err != nil {
 		return advice.Keyf("buffer.size", "%d states on %d rungs %w: want fewer", cfg.Buffer.Size, t.Rungs, err)
+	}
+	return nil
+}
+
+// checkActivations is the part of CheckMemory for what a gradient keeps of each row and each negative. A GPU has them in its own memory,
+// and reports if that is too small.
+func (m *Model) checkActivations(total int64) error {
+	cfg := m.Config
+	key, rows := "train.batch", cfg.Train.Batch
+	if cfg.Loss.Chains() && cfg.Tempering.Chains > rows {
+		key, rows = "tempering.chains", cfg.Tempering.Chains
+	}
+	ofShard := float64(rows) / float64(max(1, cfg.Tempering.Split, cfg.Train.Split))
+	onGPU := cfg.Backend.Kind == backend.CUDA || cfg.Backend.Kind == backend.Auto && backend.HasGPU()
+	// Counting takes a moment. Even a convolution gives at most one value for each parameter and pixel.
+	if onGPU || hostmem.Check(ofShard*float64(m.Network.Dim()), 4*models.NumParams(m.Network), total) == nil {
+		return nil
+	}
+	work, err := CountWork(context.Background(), m)
+	if err != nil || work.counted { // The training reports a network whose graph cannot be built.
+		return nil
+	}
+	if err := hostmem.Check(ofShard, 4*work.ofNetwork, total); err != nil {
+		return advice.Keyf(key, "%d rows with %d activations each %w: want fewer, or a narrower model; coordinator plan shows what else a training takes", rows, work.ofNetwork, err)
 	}
 	return nil
 }

@@ -28,6 +28,7 @@ func (m *Model) Plan(ctx context.Context, replicas int, measured *tempering.Roun
 // StateWork has the work of a model at one state, which does not depend on its division; see [plan.Experiment].
 type StateWork struct {
 	products, multiplyAdds, normalised, patches int
+	ofNetwork                                   int  // the products without those of the mixture
 	fixed                                       int  // bytes
 	counted                                     bool // on a CPU, its steps count pairs
 }
@@ -46,6 +47,7 @@ func CountWork(ctx context.Context, m *Model) (work StateWork, err error) {
 	if work.products, err = models.Products(b, m.Network); err != nil {
 		return work, err
 	}
+	work.ofNetwork = work.products
 	if work.multiplyAdds, err = models.MultiplyAdds(b, m.Network); err != nil {
 		return work, err
 	}

@@ -26,7 +26,8 @@ func limitsPage() string {
 	for _, l := range experiment.Limits() {
 		fmt.Fprintf(&b, "| %d | %s | %s |\n", l.Max, code("", l.Keys), code("--", l.Flags))
 	}
-	fmt.Fprintf(&b, "\nAll groups together have at most %d shards. On a cluster, the text of an experiment with its defaults has at most %d KiB.\n",
+	fmt.Fprintf(&b, "\nAll groups together have at most %d shards. On a cluster, the text of an experiment with its defaults has at most %d KiB.\n\n"+
+		"One replica reports for a few hundred groups, and fewer with many rungs. A training whose rows, chains or activations exceed the memory, or `ulimit`, is refused by its key.\n",
 		experiment.MaxShards, ledger.MaxSpec>>10)
 	return b.String()
 }

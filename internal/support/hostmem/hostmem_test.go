@@ -1,6 +1,7 @@
 package hostmem
 
 import (
+	"math"
 	"runtime"
 	"testing"
 	"testing/fstest"
@@ -44,6 +45,20 @@ func TestTheLowestLimitOfTheControlGroupsCounts(t *testing.T) {
 	for groups, want := range map[string]int64{"": 900, "0::/job/step\n": 500, "5:cpu:/job\n4:memory:/old/task\n0::/\n": 300} {
 		if got := limitOf(mounted, groups); got != want {
 			t.Errorf("%q: %d bytes, want %d", groups, got, want)
+		}
+	}
+}
+
+func TestTheLimitsOfTheAddressSpaceAndOfTheDataCount(t *testing.T) {
+	const status = "VmSize:\t 2097152 kB\nVmData:\t 1048576 kB\n"
+	for limits, want := range map[string]int64{
+		"Max data size unlimited unlimited bytes\nMax address space unlimited unlimited bytes\n":   math.MaxInt64,
+		"Max data size 3221225472 unlimited bytes\nMax address space unlimited unlimited bytes\n":  2<<30 - runtimeMargin,
+		"Max data size 3221225472 unlimited bytes\nMax address space 3221225472 unlimited bytes\n": 1<<30 - runtimeMargin,
+		"Max data size 1000 unlimited bytes\n":                                                     1,
+	} {
+		if got := leftByLimits(limits, status); got != want {
+			t.Errorf("%q: %d bytes, want %d", limits, got, want)
 		}
 	}
 }

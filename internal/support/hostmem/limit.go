@@ -1,6 +1,7 @@
 package hostmem
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"os"
@@ -10,12 +11,12 @@ import (
 // runtimeMargin is the address space in bytes that the runtime may need beside an allocation, since it reserves whole arenas.
 const runtimeMargin = 128 << 20
 
-// Limit returns the most bytes that this process can allocate: [Total], or what `ulimit -v` leaves. It is the largest number if neither is known.
+// Limit returns the most bytes that this process can allocate: [Total], or what `ulimit -v` and `ulimit -d` leave. It is the largest
+// number if none is known.
 func Limit() int64 {
-	if total := Total(); total > 0 {
-		return min(total, freeAddressSpace())
-	}
-	return freeAddressSpace()
+	limits, _ := os.ReadFile("/proc/self/limits") // Only Linux has these files.
+	status, _ := os.ReadFile("/proc/self/status")
+	return min(cmp.Or(Total(), math.MaxInt64), leftByLimits(string(limits), string(status)))
 }
 
 // Bytes that a sample and the state of a chain take at least beside their numbers, for energies, indices and statistics. The checks refuse only
@@ -32,21 +33,22 @@ func Check(n float64, size int, limit int64) error {
 	return nil
 }
 
-// freeAddressSpace returns the bytes that `ulimit -v` leaves to this process. It is the largest number without such a limit, and on
-// systems other than Linux.
-func freeAddressSpace() int64 {
-	limit, limited := numberAfter("/proc/self/limits", "Max address space")
-	usedKiB, known := numberAfter("/proc/self/status", "VmSize:")
-	if !limited || !known {
-		return math.MaxInt64
+// leftByLimits returns the bytes that the limits of the address space and of the data leave to a process, from the texts of its files
+// limits and status, see proc(5). It is the largest number without such limits.
+func leftByLimits(limits, status string) int64 {
+	left := int64(math.MaxInt64)
+	for ofLimit, ofUse := range map[string]string{"Max address space": "VmSize:", "Max data size": "VmData:"} {
+		limit, limited := numberAfter(limits, ofLimit)
+		if usedKiB, known := numberAfter(status, ofUse); limited && known {
+			left = min(left, max(1, limit-usedKiB<<10-runtimeMargin)) // 0 would mean that it is not known
+		}
 	}
-	return max(0, limit-usedKiB<<10-runtimeMargin)
+	return left
 }
 
-// numberAfter returns the number that follows a label in a file of the kernel, and whether there is one.
-func numberAfter(path, label string) (int64, bool) {
-	text, _ := os.ReadFile(path) // without the file there is no number
-	_, rest, _ := strings.Cut(string(text), label)
+// numberAfter returns the number that follows a label in a text, and whether there is one.
+func numberAfter(text, label string) (int64, bool) {
+	_, rest, _ := strings.Cut(text, label)
 	var n int64
 	_, err := fmt.Sscan(rest, &n)
 	return n, err == nil
