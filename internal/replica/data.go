@@ -34,6 +34,7 @@ type bringing struct {
 	cache   *datafiles.Cache // nil if files cannot be fetched
 	from    datafiles.FileSource
 	status  *Status
+	paths   map[string]string // of the fetched files, by their hashes
 	release []func()
 	failure error // ErrTemporary or errNotStarted if a file could not be fetched
 	stop    func()
@@ -45,7 +46,7 @@ type bringing struct {
 // begin sets the function with which an offer fetches files. The coordinators are informed until the result's end, and the files are
 // kept until its close: large ones are read throughout the training.
 func (d *data) begin(ctx context.Context, offer *Offer, status *Status) *bringing {
-	b := &bringing{ctx: ctx, status: status, stop: func() {}}
+	b := &bringing{ctx: ctx, status: status, paths: map[string]string{}, stop: func() {}}
 	if d == nil {
 		return b
 	}
@@ -90,7 +91,7 @@ func (b *bringing) fetch(from datafiles.FileSource, hash, name string) (string, 
 		return "", err
 	}
 	b.says("reads the data")
-	b.release = append(b.release, release)
+	b.paths[hash], b.release = path, append(b.release, release)
 	return path, nil
 }
 

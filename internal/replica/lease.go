@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -51,6 +52,9 @@ func (l *lease) keep(ctx, over context.Context, grace time.Duration) error {
 				l.giveBack(over, grace)
 			}
 			return ErrPreempted
+		case l.worker.cacheError() != nil:
+			l.leave(ctx, over)
+			return l.worker.cacheError()
 		case !errors.Is(err, errLeaseLost):
 			return err
 		}
@@ -111,7 +115,7 @@ func (l *lease) renew(ctx, over context.Context) error {
 			return context.Cause(ctx)
 		case <-tick.C:
 		}
-		if err := l.worker.cardError(); err != nil {
+		if err := cmp.Or(l.worker.cardError(), l.worker.cacheError()); err != nil {
 			return err
 		}
 		if what, ok := l.worker.status.Live(); !ok {

@@ -18,6 +18,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/kelvin-ebm/kelvin/internal/replica/datafiles"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 const network = "the content of a network"
@@ -105,4 +106,55 @@ func TestTheSecondFailedStartIsARefusal(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestADamagedCacheIsTheFaultOfTheReplica(t *testing.T) {
+	hash := strings.TrimPrefix(networkName, BlobPrefix)
+	for _, tc := range []struct {
+		name     string
+		damage   func(cached, own string) error
+		isBlamed bool
+	}{
+		{"a truncated file", func(cached, _ string) error { return os.Truncate(cached, 1) }, true},
+		{"a file that another replica repairs", func(cached, _ string) error { return os.RemoveAll(filepath.Dir(cached)) }, true},
+		{"an emptied cache", func(cached, _ string) error { return os.RemoveAll(filepath.Dir(filepath.Dir(cached))) }, false},
+		{"a file of the user", func(_, own string) error { return os.Truncate(own, 1) }, false},
+	} {
+		t.Run(tc.name, func(t *testing.T) {
+			dir, from := t.TempDir(), blobSource{content: network}
+			b := (&data{cache: &datafiles.Cache{Dir: dir}}).begin(t.Context(), new(Offer), new(Status))
+			defer b.close()
+			cached, err := b.fetch(singleBlob{from, uint64(len(network))}, hash, "rows")
+			own := filepath.Join(t.TempDir(), "rows")
+			if err := errors.Join(err, os.WriteFile(own, []byte(network), 0o600)); err != nil {
+				t.Fatal(err)
+			}
+			first, second := mapFile(t, cached), mapFile(t, own)
+			w := &worker{self: "7", brought: b, exp: Experiment{Verify: func() error { return errors.Join(first.Verify(), second.Verify()) }}}
+			if err := tc.damage(cached, own); err != nil {
+				t.Fatal(err)
+			}
+			failure := w.blameCache(errors.New("the loss is NaN"))
+			if (failure != nil) != tc.isBlamed || errors.Is(w.cacheError(), errDamagedCache) != tc.isBlamed || tc.isBlamed && failure.Lost != "7" {
+				t.Errorf("%+v and %v, want that the replica leaves: %t", failure, w.cacheError(), tc.isBlamed)
+			}
+			if got, err := fetchNetwork(t.Context(), dir, from); got != network || err != nil {
+				t.Errorf("afterwards %q (%v), want %q", got, err, network)
+			}
+		})
+	}
+}
+
+func mapFile(t *testing.T, path string) *files.Mapped {
+	t.Helper()
+	f, err := os.Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	mapped, err := files.Map(f)
+	if err != nil {
+		t.Skip(err)
+	}
+	return mapped
 }

@@ -165,6 +165,8 @@ func (p *pool) work(ctx context.Context) error {
 			p.refuse(work.UID, err)
 		case errors.Is(err, errNotStarted):
 			p.Log.Warn("will try once more", "experiment", work.Experiment, "error", err)
+		case errors.Is(err, errDamagedCache):
+			p.Log.Warn("fetches the data again", "experiment", work.Experiment, "error", err)
 		case errors.Is(err, errStuck), errors.Is(err, errTaken): // other work would end the same way
 			return err
 		case !cut.IsZero() && runclock.Since(cut) >= p.Patience:

@@ -176,7 +176,7 @@ type Failure struct {
 	Lost      string                 // a replica that could not be reached
 	Aborted   bool                   // the generation ended meanwhile
 	NoEnergy  bool                   // the error is engine.ErrNoEnergy
-	BadCard   bool                   `cbor:",omitempty"` // the GPU of Lost is broken or hangs, which explains the errors of other replicas too
+	BadCard   bool                   `cbor:",omitempty"` // the GPU of Lost is broken or hangs, or its cache is damaged, which explains the errors of other replicas too
 }
 
 func failureOf(err error) *Failure {

@@ -118,6 +118,7 @@ var (
 	errChanged      = errors.New("the settings of the experiment have changed")      // it builds the experiment again
 	errDrained      = errors.New("the coordinator asks to leave")                    // the replica leaves as if ctx had ended
 	errStuck        = errors.New(messages.Stuck)                                     // the running step may never end
+	errDamagedCache = errors.New("a file in the cache is damaged")                   // a pool fetches it again
 	errBadCard      = errors.New("only a new process helps")                         // 75, with a [*backend.CardError]
 )
 
@@ -250,7 +251,7 @@ func runOffer(ctx context.Context, o Options) (err error) {
 	}
 	brought.end()
 	if err != nil {
-		return failed(brought.why(), err)
+		return cmp.Or(brought.findDamage(err), failed(brought.why(), err))
 	}
 	o.Status.waits("the backend")
 	b, moved := o.Opened, ""
@@ -289,7 +290,7 @@ func runOffer(ctx context.Context, o Options) (err error) {
 	over, leave := context.WithCancel(context.Background())
 	defer leave()
 	w := &worker{self: o.ID, place: place, conn: conn, blobs: transport.NewBlobServer(), gate: new(transport.Gate), backend: b, exp: exp, listen: listen, process: o.process, log: o.Log, status: o.Status, timeline: trace, leave: leave}
-	w.settings = offer.Settings
+	w.settings, w.brought = offer.Settings, brought
 	w.card, w.moved, w.port = watchCard(b, o.Backend.Device, o.Status), moved, o.process.directPort()
 	defer func() {
 		var closed bool

@@ -28,7 +28,9 @@ type worker struct {
 	card     *card  // nil unless the backend is a GPU
 	moved    string // why it is not on the card that was meant for it; "" if it is
 	exp      Experiment
-	settings uint64 // of the offer from which exp was built, see [Offer.Settings]
+	brought  *bringing             // the files of exp in the cache; may be nil
+	damage   atomic.Pointer[error] // see [worker.blameCache]
+	settings uint64                // of the offer from which exp was built, see [Offer.Settings]
 	listen   directListen
 	port     *direct.Port
 	process  *process // nil: it is alone in its process
@@ -209,7 +211,9 @@ func (w *worker) begin(generation uint64, cmd Command) (*call, error) {
 			answer.Moved.Stale = w.conn.Counts().Refused["generation"]
 		}
 		if err != nil {
-			answer.Failed = w.explain(err)
+			if answer.Failed = w.blameCache(err); answer.Failed == nil {
+				answer.Failed = w.explain(err)
+			}
 			w.log.Debug("command failed", "command", cmd.Op, "generation", generation, "error", err)
 		}
 		c.answer = encodeAnswer(answer)
@@ -350,14 +354,6 @@ func (w *worker) execute(mesh *Mesh, cmd Command) (Answer, error) {
 		}
 	}
 	return out, errors.Join(errs...)
-}
-
-// verify returns an error if the data have changed under the training.
-func (w *worker) verify() error {
-	if w.exp.Verify == nil {
-		return nil
-	}
-	return w.exp.Verify()
 }
 
 // open makes a trainer for every group in which this replica has shards.

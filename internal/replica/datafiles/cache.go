@@ -62,6 +62,15 @@ func (c *Cache) Get(ctx context.Context, from FileSource, hash, name string) (pa
 	return path, release, nil
 }
 
+// IsRepairing reports whether a file that [Cache.Get] has returned was removed to be fetched again, as by another process that found it
+// damaged. It is false if the whole cache was emptied.
+func (c *Cache) IsRepairing(hash string) bool {
+	entry := filepath.Join(c.Dir, hash)
+	_, ofEntry := os.Stat(entry)
+	_, ofLock := os.Stat(entry + lockSuffix)
+	return errors.Is(ofEntry, fs.ErrNotExist) && ofLock == nil
+}
+
 // safeName returns the last part of a path, changed so that every system accepts it as a name.
 func safeName(path string) string {
 	name := path[strings.LastIndexAny(path, `/\`)+1:]

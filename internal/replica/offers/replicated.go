@@ -25,7 +25,7 @@ func Offered(p *model.Model) replica.Experiment {
 			return held.Measure(ctx, p, b, l)
 		},
 		Surface: report.New(p).Surface, Rows: p.RowsSeen(), Facts: p.SharedFacts,
-		Verify:  func() error { return p.Data.Verify(nil) },
+		Verify:  p.VerifyFiles,
 		Backend: p.Config.Backend, Layout: p.Layout(), Averaging: p.Config.Averaging,
 		Job:         Helping(p).Replica(),
 		SetCooldown: func(span []int) { model.SetCooldown(p, span) },

@@ -86,7 +86,7 @@ func (m *Mapped) Prefetch(at, n int) {
 	runtime.KeepAlive(m)
 }
 
-// Verify returns an error unless all that was read so far is what the file had when it was opened. The system sets the time of a change before
+// Verify returns a [*ChangedError] unless all that was read so far is what the file had when it was opened. The system sets the time of a change before
 // it changes the bytes. A file that was deleted or moved keeps its content while it is mapped, so that is no error.
 func (m *Mapped) Verify() error {
 	problem := ""
@@ -103,5 +103,15 @@ func (m *Mapped) Verify() error {
 	default:
 		return nil
 	}
-	return fmt.Errorf("%s: %s while it was in use: large files are read as their rows are needed, and must stay as they are; restore it and start again", m.path, problem)
+	return &ChangedError{m.path, problem}
+}
+
+// A ChangedError says that a mapped file no longer has the content with which it was opened.
+type ChangedError struct {
+	Path    string // absolute
+	Problem string // such as "was replaced"
+}
+
+func (e *ChangedError) Error() string {
+	return fmt.Sprintf("%s: %s while it was in use: large files are read as their rows are needed, and must stay as they are; restore it and start again", e.Path, e.Problem)
 }
