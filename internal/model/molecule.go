@@ -2,7 +2,9 @@ package model
 
 import (
 	"errors"
+	"fmt"
 	"slices"
+	"strings"
 
 	"gonum.org/v1/gonum/floats"
 
@@ -15,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -36,6 +39,9 @@ func (mf moleculeFitter) findTree(ofPotential *domain.Domain) error {
 	if ofPotential == nil || cfg.Loss.DataNoise > 0 {
 		return nil
 	}
+	if err := mf.checkWhole(ofPotential); err != nil {
+		return err
+	}
 	frames := subset.Representative(m.Data, molecule.UsualFrames, cfg.Seed)
 	found, err := molecule.Find(frames, m.Data.Dim, ofPotential)
 	if errors.As(err, new(molecule.FixedDistanceError)) && cfg.Loss.Chains() {
@@ -50,6 +56,43 @@ func (mf moleculeFitter) findTree(ofPotential *domain.Domain) error {
 	}
 	m.domain = ofPotential
 	return nil
+}
+
+// checkWhole returns an error that names the frames of all sets that a periodic box has split.
+func (mf moleculeFitter) checkWhole(ofPotential *domain.Domain) error {
+	const maxNamed = 8
+	type frame struct {
+		of *datasets.Dataset
+		at int
+	}
+	m := mf.model
+	var frames []frame
+	for _, d := range []*datasets.Dataset{m.Data, m.Data.Validation, m.Test} {
+		for i := 0; d != nil && i < d.N(); i++ {
+			if d.Weights == nil || d.Weights[i] > 0 {
+				frames = append(frames, frame{d, i})
+			}
+		}
+	}
+	splits := molecule.FindSplits(len(frames), m.Data.Dim, func(i int) []float64 { return frames[i].of.Row(frames[i].at) }, ofPotential)
+	if len(splits) == 0 {
+		return nil
+	}
+	var numbers []int
+	for _, s := range splits {
+		for _, i := range s.Frames {
+			numbers = append(numbers, frames[i].of.RowNumber(frames[i].at))
+		}
+	}
+	numbers = slices.Compact(slices.Sorted(slices.Values(numbers)))
+	named := strings.ReplaceAll(strings.Trim(fmt.Sprint(numbers[:min(len(numbers), maxNamed)]), "[]"), " ", ", ")
+	if len(numbers) > maxNamed {
+		named += ", …"
+	}
+	s, first := splits[0], frames[splits[0].Frames[0]]
+	return advice.Keyf("data", "%s: a periodic box has split the molecule in %d of %d frames (rows %s, counted from 1); in row %d, atoms %d and %d are %.2g times as far apart as usual: "+
+		"make the molecule whole, as `gmx trjconv -pbc mol` does, or remove these frames; if the bond does break, set model.subspace: false",
+		m.Data.Name, len(numbers), len(frames), named, first.of.RowNumber(first.at), s.First, s.Second, s.Torn/s.Usual)
 }
 
 // turnRows gives the frames of a molecule random orientations, as its samples have. Comparisons of the two would otherwise see the alignment

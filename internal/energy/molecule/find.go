@@ -40,13 +40,12 @@ func (e FixedDistanceError) Error() string {
 // ignores, or nil. The result is nil unless that energy also ignores the rotations of three or more atoms in space, and if an angle or a
 // torsion never changes, as in a plane. The only error is a [FixedDistanceError].
 func Find(frames []float64, dim int, ofPotential *domain.Domain) (*Molecule, error) {
-	symmetries := ofPotential.Symmetries()
-	if symmetries == nil || symmetries[1] != axes || dim < axes*firstTorsion || dim > domain.MaxSubspaceDim || len(frames) < 2*dim {
+	if !isInSpace(dim, ofPotential) || len(frames) < 2*dim {
 		return nil, nil
 	}
 	centre := make([]float64, dim)
 	ofPotential.Wrap(centre)
-	m := newTree(connectAtoms(frames, dim))
+	m := newTree(connectAtoms(frames, dim, func(lengths []float64) float64 { return stat.StdDev(lengths, nil) }))
 	m.centre = centre[:axes]
 	var coordinates []float64
 	for frame := range slices.Chunk(frames, dim) {
@@ -67,6 +66,12 @@ func Find(frames []float64, dim int, ofPotential *domain.Domain) (*Molecule, err
 		}
 	}
 	return m, nil
+}
+
+// isInSpace reports whether a potential ignores the rotations of three or more atoms in space.
+func isInSpace(dim int, ofPotential *domain.Domain) bool {
+	symmetries := ofPotential.Symmetries()
+	return symmetries != nil && symmetries[1] == axes && dim >= axes*firstTorsion && dim <= domain.MaxSubspaceDim
 }
 
 // CutTorsions returns the molecule whose torsions have their periods begin where those of frames [n·dim] are rarest.
@@ -108,7 +113,7 @@ func measureDistances(frames []float64, dim, first, second int) (distances []flo
 
 // connectAtoms returns the neighbours of each atom in the spanning tree of the distances that vary least (Prim 1957). That opens a ring at
 // its softest bond.
-func connectAtoms(frames []float64, dim int) (neighbours [][]int) {
+func connectAtoms(frames []float64, dim int, measureDeviation func(lengths []float64) float64) (neighbours [][]int) {
 	n := dim / axes
 	neighbours = make([][]int, n)
 	nearest, spreads := make([]int, n), slices.Repeat([]float64{math.Inf(1)}, n) // of each atom outside of the tree, to one inside
@@ -116,7 +121,7 @@ func connectAtoms(frames []float64, dim int) (neighbours [][]int) {
 		best := 0
 		for k, atom := range outside {
 			// Machines differ in the last bits, which must not decide.
-			if std := float64(float32(stat.StdDev(measureDistances(frames, dim, last, atom), nil))); std < spreads[atom] {
+			if std := float64(float32(measureDeviation(measureDistances(frames, dim, last, atom)))); std < spreads[atom] {
 				nearest[atom], spreads[atom] = last, std
 			}
 			if spreads[atom] < spreads[outside[best]] {

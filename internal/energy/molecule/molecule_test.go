@@ -61,13 +61,15 @@ func pullApart(frame []float64) (energy float64, gradient []float64) {
 	return energy, gradient
 }
 
-func findIn(frames []float64) (*Molecule, error) {
+func findIn(frames []float64) (*Molecule, error) { return Find(frames, testDim, findIgnoredIn(frames)) }
+
+func findIgnoredIn(frames []float64) *domain.Domain {
 	var gradients []float64
 	for frame := range slices.Chunk(frames, testDim) {
 		_, gradient := pullApart(frame)
 		gradients = append(gradients, gradient...)
 	}
-	return Find(frames, testDim, domain.FindIgnored(frames, gradients, testDim))
+	return domain.FindIgnored(frames, gradients, testDim)
 }
 
 func TestTheCoordinatesOfFourCornersOfACube(t *testing.T) {
@@ -168,6 +170,33 @@ func TestATorsionBehindAStraightAngleTakesItsParentAsPartner(t *testing.T) {
 	clear(m.partners)
 	if m.choosePartners(coordinates); !slices.Equal(m.partners, newBranched().partners) {
 		t.Errorf("partners %v", m.partners)
+	}
+}
+
+func TestFramesThatABoxHasSplitAreFound(t *testing.T) {
+	const box = 20
+	find := func(frames []float64) []SplitBond {
+		return FindSplits(testFrames, testDim, func(i int) []float64 { return frames[i*testDim:][:testDim] }, findIgnoredIn(frames))
+	}
+	for _, every := range []int{3, 399} {
+		frames := drawFrames(1, nil)
+		var want []int
+		for i := 1; i < testFrames; i += every {
+			frames[i*testDim+2*axes] += box // Atom 2 has only the bond to atom 1.
+			want = append(want, i)
+		}
+		if got := find(frames); len(got) != 1 || got[0].First != 1 || got[0].Second != 2 || !slices.Equal(got[0].Frames, want) {
+			t.Errorf("%+v, want atoms 1 and 2 in the frames %v", got, want)
+		}
+	}
+	stream := rng.New(2, rng.Dataset, 0, 0)
+	breaking := drawFrames(1, func(u []float64) {
+		if stream.Float64() < 0.1 {
+			u[3] += 6 * stream.Float64()
+		}
+	})
+	if whole, broken := find(drawFrames(1, nil)), find(breaking); len(whole)+len(broken) > 0 {
+		t.Errorf("%+v in whole frames and %+v where a bond breaks, want none", whole, broken)
 	}
 }
 
