@@ -45,8 +45,7 @@ type ContextMetrics struct {
 
 // UnreliableContext is a test row whose answers must not be used.
 type UnreliableContext struct {
-	Row     int    `json:"row"`     // among the test rows, from 1 on
-	Context string `json:"context"` // its first values, in the units of the data; "" for an image
+	Row     int    `json:"row"` // among the test rows, from 1 on
 	Problem string `json:"problem"`
 }
 
@@ -347,8 +346,7 @@ func (e conditionalRecipe) lossTo(mixture *mdn.Network, m measuredRows) []float6
 
 // Example is a test row with samples for its context, in the units of the data.
 type Example struct {
-	Row      int // among the test rows, from 1 on
-	Context  string
+	Row      int       // among the test rows, from 1 on
 	Observed []float64 // [dim]
 	Samples  []float64 // [n·dim]
 }
@@ -361,7 +359,7 @@ func (e conditionalRecipe) drawExamples(ctx context.Context, solver *contexts.So
 	for i, r := range results {
 		if !slices.ContainsFunc(r.Samples, math.IsNaN) {
 			row := test.rows[i]
-			ev.examples = append(ev.examples, Example{row + 1, describeContext(e.model.Test.Context, row), scaling.Raw(test.y[i*dim : (i+1)*dim]), e.model.Contexts().PointsOfStates(r.Samples)})
+			ev.examples = append(ev.examples, Example{row + 1, scaling.Raw(test.y[i*dim : (i+1)*dim]), e.model.Contexts().PointsOfStates(r.Samples)})
 		}
 	}
 	return err

@@ -6,13 +6,11 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -78,7 +76,7 @@ func (e conditionalRecipe) checkMixing(ctx context.Context, solver *contexts.Sol
 	c.Tempered = tempered + len(again)
 	for i, problem := range problems {
 		if problem != "" {
-			c.Unreliable = append(c.Unreliable, UnreliableContext{test.rows[i] + 1, describeContext(e.model.Test.Context, test.rows[i]), problem})
+			c.Unreliable = append(c.Unreliable, UnreliableContext{test.rows[i] + 1, problem})
 		}
 	}
 	slices.SortFunc(c.Unreliable, func(a, b UnreliableContext) int { return a.Row - b.Row })
@@ -112,43 +110,11 @@ func (c *ContextMetrics) verdict() (tempering.Status, advice.Finding) {
 		rows[i] = u.Row
 	}
 	first := c.Unreliable[0]
-	example := fmt.Sprint("row ", first.Row)
-	if first.Context != "" {
-		example += " (" + first.Context + ")"
-	}
-	details := fmt.Sprintf("%d of %d contexts, test %s; %s: %s", failed, c.Tempered, contexts.ListRows(rows, 0), example, first.Problem)
+	details := fmt.Sprintf("%d of %d contexts, test %s; row %d: %s", failed, c.Tempered, contexts.ListRows(rows, 0), first.Row, first.Problem)
 	longer := advice.Larger("evaluate.measure", contexts.LongScans).Say("raise {} to %d", contexts.LongScans).Explain("and ask such contexts with as many scans")
 	if float64(failed) <= toleratedShare*float64(c.Tempered) {
 		return tempering.StatusMixes, advice.Warnf("contexts", "mixes, with the exception of %s", details).With("", longer)
 	}
 	moreRungs := advice.Larger("tempering.rungs", 0).Say("if that does not help, train with more {}").After("; ").OnlyIn(advice.Train)
 	return tempering.StatusDoesNotMix, advice.Finding{Code: "contexts", Level: advice.Bad, Problem: "does not mix in " + details}.With("", longer, moreRungs)
-}
-
-// describeContext returns the first values of context i, such as "rooms 3, district north"; "" for an image.
-func describeContext(d *datasets.Dataset, i int) string {
-	const shown = 3
-	if len(d.Shape) > 1 {
-		return ""
-	}
-	row, names := d.Affine.Raw(d.Row(i)), model.NamesOr(d, "x")
-	var parts []string
-	j := 0
-	for ; j < d.Dim && len(parts) < shown; j++ {
-		name, value := names[j], fmt.Sprintf("%.3g", row[j])
-		if math.Abs(row[j]) >= 1000 {
-			value = fmt.Sprintf("%.0f", row[j])
-		}
-		if at := slices.IndexFunc(d.Categories, func(c datasets.Category) bool { return c.At == j }); at >= 0 {
-			category := d.Categories[at]
-			indicators := row[j : j+len(category.Values)]
-			name, value = category.Name, category.Values[slices.Index(indicators, slices.Max(indicators))]
-			j += len(indicators) - 1
-		}
-		parts = append(parts, name+" = "+value)
-	}
-	if j < d.Dim {
-		parts = append(parts, "…")
-	}
-	return strings.Join(parts, ", ")
 }

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -19,14 +18,14 @@ func TestCoverageCountsCoordinatesAndHasTheErrorOfRows(t *testing.T) {
 }
 
 func TestVerdictNamesTheContextsThatDoNotMix(t *testing.T) {
-	failed := []UnreliableContext{{3, "rooms = 2", "its 4 ladders had 0 restarts"}, {17, "", "its 4 ladders have an ESS of only 9"}}
+	failed := []UnreliableContext{{3, "its 4 ladders had 0 restarts"}, {17, "its 4 ladders have an ESS of only 9"}}
 	for _, c := range []struct {
 		metrics ContextMetrics
 		status  tempering.Status
 		begins  string
 	}{
 		{ContextMetrics{Tempered: 64}, tempering.StatusMixes, "mixes in all 64 contexts"},
-		{ContextMetrics{Tempered: 64, Unreliable: failed}, tempering.StatusMixes, "mixes, with the exception of 2 of 64 contexts, test rows 3, 17; row 3 (rooms = 2): its 4"},
+		{ContextMetrics{Tempered: 64, Unreliable: failed}, tempering.StatusMixes, "mixes, with the exception of 2 of 64 contexts, test rows 3, 17; row 3: its 4"},
 		{ContextMetrics{Tempered: 20, Unreliable: failed}, tempering.StatusDoesNotMix, "does not mix in 2 of 20 contexts, test rows 3, 17;"},
 	} {
 		if status, advice := c.metrics.verdict(); status != c.status || !strings.HasPrefix(advice.String(), c.begins) {
@@ -42,14 +41,5 @@ func TestLaddersMustAgreeWithTheCheaperMethod(t *testing.T) {
 	}
 	if got := disagreement(contexts.Result{LogZ: 0.3, LogZError: 0.02}, grid); got != "its ladders miss the log Z by quadrature by 0.70 nats" {
 		t.Errorf("a lost mode: %q", got)
-	}
-}
-
-func TestContextsAreDescribedInTheUnitsOfTheData(t *testing.T) {
-	d := &datasets.Dataset{Dim: 5, Shape: []int{5}, Rows: []float64{1, 0, 1, 2, 0}, Columns: []string{"area", "side=north", "side=south", "rooms", "floor"},
-		Categories: []datasets.Category{{Name: "side", At: 1, Values: []string{"north", "south"}}},
-		Affine:     datasets.Affine{Shift: []float64{1000, 0, 0, 0, 0}, Scale: []float64{0.004, 1, 1, 1, 1}}}
-	if got, want := describeContext(d, 0), "area = 1250, side = south, rooms = 2, …"; got != want {
-		t.Errorf("%q, want %q", got, want)
 	}
 }

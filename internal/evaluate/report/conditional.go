@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -80,16 +79,11 @@ func (r conditionalRecipe) ownFigures(ev *evaluate.Evaluation) (figures []ownFig
 
 // examplesFigure draws the first one or two coordinates of the samples of each example.
 func (r conditionalRecipe) examplesFigure(examples []evaluate.Example, step int) (*plots.Figure, error) {
-	const maxName = 44 // letters that fit above a panel
 	dim := r.model.Data.Dim
 	columns := []int{0, 1}[:min(dim, 2)]
 	var panels []plots.ContextSamples
 	for _, e := range examples {
-		name := []rune(cmp.Or(e.Context, fmt.Sprint("test row ", e.Row)))
-		if len(name) > maxName {
-			name = append(name[:maxName-1], '…')
-		}
-		panels = append(panels, plots.ContextSamples{Name: string(name), Samples: columnsOf(e.Samples, dim, columns), Observed: e.Observed[:len(columns)]})
+		panels = append(panels, plots.ContextSamples{Name: fmt.Sprint("test row ", e.Row), Samples: columnsOf(e.Samples, dim, columns), Observed: e.Observed[:len(columns)]})
 	}
 	title, subtitle := r.reporter.title("samples for some contexts", step)
 	return plots.SamplesByContext(title, subtitle+", with the held-out value in blue", model.NamesOr(r.model.Data, "y")[:len(columns)], panels...)
