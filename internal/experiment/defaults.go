@@ -111,6 +111,9 @@ func (c *Config) fillBuffer() {
 	b, torch := &c.Buffer, c.likeTorchEBM()
 	fill(c, "buffer.size", &b.Size, pick(torch, max(10_000, c.Tempering.Chains), c.Tempering.Chains))
 	fill(c, "buffer.reinit", &b.Reinit, pick(c.Loss.Negatives() == losses.NegativesPersistent && !c.hasTunedChains(), 0.05, 0))
+	if c.hasDomain() && b.Reinit > 0 && !c.hasReference() && !torch { // The normal distribution, folded into a domain, is unlike any model of it.
+		fill(c, "buffer.init", &b.Init, "data")
+	}
 	fill(c, "buffer.init", &b.Init, pick(c.hasReference() && !torch, "reference", "normal"))
 	if b.Init == "uniform" {
 		fill(c, "buffer.range", &b.Range, c.startRange())

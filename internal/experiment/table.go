@@ -28,12 +28,12 @@ func (c *Config) mixtureFault() string {
 		return "tempering without a reference, want rungs of at least 2 and path: linear"
 	case c.Tempering.Reference != "" && c.Tempering.Reference != usual.Reference && c.Tempering.Reference != mixtureReference:
 		return "tempering.reference: " + c.Tempering.Reference + ", want gaussian: the mixture takes its place"
+	case c.hasDomain() || len(c.Model.Periodic) > 0:
+		return "model.bounds, periodic or subspace, want none of them: model.transform finds the bounds of a table"
 	case c.Tempering.ReferenceScale != 0 && c.Tempering.ReferenceScale != usual.ReferenceScale:
 		return fmt.Sprintf("tempering.reference_scale: %g, leave it out: the mixture has its own widths", c.Tempering.ReferenceScale)
 	case len(s.Box) > 0 || len(s.Clamp) > 0 || !s.Mass.FollowsData() && slices.ContainsFunc(s.Mass, func(m float64) bool { return m != 1 }): // hmc fills in a mass of 1
 		return "sampler.box, clamp or mass, want none of them"
-	case c.hasDomain() || len(c.Model.Periodic) > 0:
-		return "model.bounds, periodic or subspace, want none of them: model.transform finds the bounds of a table"
 	case c.Data.RowWeights != "" && !value(c.Data.NormaliseWeights):
 		return "data.row_weights that are not normalised, want data.normalise_weights: true"
 	case c.Model.SpectralNorm != nil && *c.Model.SpectralNorm:

@@ -162,10 +162,8 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		m.chains.Spec.Kernel = o.Kernel
 		if cfg.Loss.Chains() {
 			m.chains.Spec.Objective = loss
-		} else if loss == nil {
-			if err := m.whitener().whitenLoss(); err != nil {
-				return nil, err
-			}
+		} else if err := m.adaptLoss(loss == nil); err != nil {
+			return nil, err
 		}
 	}
 	if err := m.addTerms(); err != nil {
@@ -182,6 +180,17 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		return nil, err
 	}
 	return m, nil
+}
+
+// adaptLoss shows the domain to a loss without chains, and whitens it if it is that of the section.
+func (m *Model) adaptLoss(isOfSection bool) error {
+	bare := m.data.Loss
+	if isOfSection {
+		if err := m.whitener().whitenLoss(); err != nil {
+			return err
+		}
+	}
+	return newPlainRecipe(m).confineLoss(bare)
 }
 
 // completeForRows gives an experiment the values that follow from the form of the data and the number n of their training rows.

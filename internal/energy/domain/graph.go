@@ -66,7 +66,7 @@ func (d *Domain) fold(x *Node) (folded, mirrored *Node) {
 		turns := Floor(Mul(Sub(x, d.each(x, ifClosed(lowerEnd))), frequency))
 		x = Sub(x, Mul(StopGradient(turns), d.each(x, ifClosed(period))))
 	}
-	if d.count(func(in interval.Interval) bool { return in.Walls() != interval.Free() }) > 0 {
+	if d.HasWalls() {
 		lo := d.each(x, func(in interval.Interval) float64 { return in.Walls().Lo })
 		hi := d.each(x, func(in interval.Interval) float64 { return in.Walls().Hi })
 		below, above := LessThan(x, lo), GreaterThan(x, hi)
