@@ -38,7 +38,7 @@ func newParamsCommand() *cobra.Command {
 func newParamsExportCommand() *cobra.Command {
 	var from sourceFlags
 	var out string
-	var whole, gradient bool
+	var whole, gradient, rowHashes, removesHashes bool
 	var inUse string
 	cmd := &cobra.Command{
 		Use:   "export NAME | --run DIR",
@@ -50,6 +50,9 @@ Other commands read the file with --params.
 The energy also depends on the mean and deviation of a Gaussian base and on the scaling of the data. These are in the
 metadata of the file; --whole adds them as tensors whose names start with "kelvin.". For checkpoints of earlier versions
 they are computed from the experiment's data, which must be on this machine.
+
+The file does not tell which rows were in the data, so a warm start from it withholds its test figures. --row-hashes adds a
+hash of each row, with which anyone can look a row up: share such a file only as you would the data.
 
 If the name ends in .onnx, the file has the whole trained model of a run, for ONNX runtimes: scaling, network, and base or
 blend. Its input x has rows in the units of the data. Its outputs are log_prob, if log Z is reliable, energy, and with
@@ -64,11 +67,17 @@ ends in .params. --params reads both.`,
 	from.add(cmd, "to read, instead of the weights that early stopping has kept")
 	cmd.Flags().BoolVar(&whole, "whole", false, "add the base and the scaling of the data as tensors")
 	cmd.Flags().BoolVar(&gradient, "gradient", false, "give an ONNX file the gradient of the energy as a further output")
+	cmd.Flags().BoolVar(&rowHashes, "row-hashes", false, "add a hash of each row of the data, for the test figures of a warm start")
+	cmd.Flags().BoolVar(&removesHashes, "remove-row-hashes", false, "for the Python package: remove the hashes of rows from --run, which is a copy")
+	cmd.Flags().Lookup("remove-row-hashes").Hidden = true
 	cmd.Flags().StringVar(&out, "out", "", "the `file`: .safetensors, .onnx, .dat or .params")
 	cmd.Flags().StringVar(&inUse, "in-use", "", "for the Python package: write both files of the weights with which --run answers questions into this `folder`")
 	cmd.Flags().Lookup("in-use").Hidden = true
 	console.AddEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if removesHashes {
+			return runs.RemoveRowHashes(from.run)
+		}
 		if inUse != "" {
 			return writeWeightsInUse(cmd.Context(), from.run, inUse)
 		}
@@ -81,6 +90,9 @@ ends in .params. --params reads both.`,
 		}
 		if err := console.CheckOutput("--out", out, formats...); err != nil {
 			return err
+		}
+		if rowHashes && (console.FormatOf(out) == "onnx" || residues.DetectPottsFormat(out) != "") {
+			return console.FlagErrorf("--row-hashes", "%s has no place for them: leave it out, or give a name that ends in .safetensors", out)
 		}
 		if console.FormatOf(out) == "onnx" {
 			return exportONNX(cmd, from.run, out, gradient)
@@ -109,6 +121,11 @@ ends in .params. --params reads both.`,
 			}
 			if kept != nil {
 				m.Params, which = kept, "the best up to "+which
+			}
+		}
+		if rowHashes {
+			if err := model.IncludeSeenRows(m); err != nil {
+				return console.FlagErrorf("--row-hashes", "%v: restore the data, or leave it out", err)
 			}
 		}
 		write := m.WriteParams
@@ -161,7 +178,7 @@ func exportONNX(cmd *cobra.Command, dir, out string, withGradient bool) (err err
 	return console.Printf(cmd.OutOrStdout(), "%s of x, %s rows of the shape %v → %s\n", outputs, file.InputType, file.Shape, out)
 }
 
-// writeWeightsInUse writes params.safetensors and model.safetensors into a folder. It opens the run as every question does, so the weights are
+// writeWeightsInUse writes the files of a run's model into a folder. It opens the run as every question does, so the weights are
 // those that early stopping has kept in a finished run, and else those of the last checkpoint.
 func writeWeightsInUse(ctx context.Context, dir, out string) (err error) {
 	run, err := runs.OpenRun(ctx, dir, runs.OpenOptions{Kind: backend.Go, WithoutRows: true})
@@ -177,7 +194,7 @@ func writeWeightsInUse(ctx context.Context, dir, out string) (err error) {
 	if err != nil {
 		return err
 	}
-	return errors.Join(m.WriteParams(filepath.Join(out, runs.ParamsFile)), m.WriteWhole(filepath.Join(out, "model.safetensors")))
+	return errors.Join(model.WriteSeenRows(m, out), m.WriteParams(filepath.Join(out, runs.ParamsFile)), m.WriteWhole(filepath.Join(out, "model.safetensors")))
 }
 
 func newExportCommand() *cobra.Command {

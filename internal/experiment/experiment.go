@@ -134,6 +134,9 @@ func (c *Config) ReadFile(path string) ([]byte, error) {
 		name = filepath.Join(name, runWeights)
 	}
 	content, err := readModel(name)
+	if err == nil && path == c.Train.Params {
+		return withSeenRows(name, content)
+	}
 	if err != nil || c.Model.Kind != "onnx" || path != c.Model.Path {
 		return content, err
 	}

@@ -23,7 +23,8 @@ type ModelFile struct {
 	Why       error      // the error for these data
 
 	names      *datasets.About                     // of its columns, categories and classes; nil if they are not known
-	rows       *dependence.Record                  // that it has seen; nil if they are not known
+	recordRows func() *dependence.Record           // see [Model.recordRows]; nil without a model
+	seenRows   string                              // see [IncludeSeenRows]
 	blend      []checkpoint.Tensor                 // see [Model.blendTensors]
 	listTails  func() ([]checkpoint.Tensor, error) // see [tailsFitter.listTensors]; nil without a model
 	checkpoint string                              // see [MarkCheckpoint]
@@ -74,7 +75,7 @@ func NewModelFile(cfg *experiment.Config, cut *checkpoint.Cut) (*ModelFile, erro
 
 func (m *Model) ModelFile(params []checkpoint.Tensor) (*ModelFile, error) {
 	c := m.Constants()
-	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c, names: namesOf(datasets.AboutOf(m.Data, nil)), rows: m.recordRows(), blend: m.blendTensors()}
+	file := &ModelFile{Model: m.ModelName(), Params: params, Constants: &c, names: namesOf(datasets.AboutOf(m.Data, nil)), recordRows: m.recordRows, blend: m.blendTensors()}
 	file.listTails = func() ([]checkpoint.Tensor, error) { return m.tails().listTensors(params) }
 	if m.Own {
 		return file, nil
@@ -127,12 +128,8 @@ func (m *ModelFile) write(path string, more []checkpoint.Tensor) error {
 		}
 		metadata[columnsKey] = string(text)
 	}
-	if m.rows != nil {
-		text, err := json.Marshal(m.rows)
-		if err != nil {
-			return err
-		}
-		metadata[rowsKey] = string(text)
+	if m.seenRows != "" {
+		metadata[experiment.SeenRowsKey] = m.seenRows
 	}
 	if m.checkpoint != "" {
 		metadata[checkpointKey] = m.checkpoint

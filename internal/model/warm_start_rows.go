@@ -3,16 +3,64 @@ package model
 import (
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/dependence"
+	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
+	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
 
 // This file passes on which rows a model has learnt from, so that a warm start holds none of them out.
 
-// rowsKey, in the metadata of a file with weights, has the [dependence.Record] of its model as JSON.
-const rowsKey = constantsPrefix + "rows"
+// WriteSeenRows writes the [dependence.Record] of a model beside its weights in a folder, or removes an earlier one if it is not known.
+func WriteSeenRows(file *ModelFile, dir string) error {
+	path, record := filepath.Join(dir, experiment.SeenRowsFile), file.listRows()
+	if record == nil {
+		return os.RemoveAll(path)
+	}
+	text, err := json.Marshal(record)
+	if err != nil {
+		return err
+	}
+	return files.WriteAtomic(path, text, 0o666)
+}
+
+// IncludeSeenRows makes the metadata of a file have the record of its model.
+func IncludeSeenRows(file *ModelFile) error {
+	record := file.listRows()
+	if record == nil {
+		return errors.New("the rows of the training are missing or have changed")
+	}
+	text, err := json.Marshal(record)
+	file.seenRows = string(text)
+	return err
+}
+
+// listRows returns the record of the file's model; nil if it is not known.
+func (m *ModelFile) listRows() *dependence.Record {
+	if m.recordRows == nil {
+		return nil
+	}
+	return m.recordRows()
+}
+
+// ForgetEarlierRows makes the checkpoint of a warm start say that its earlier model may have seen any row. It reports whether it had a record.
+func ForgetEarlierRows(cut *checkpoint.Cut) (had bool) {
+	unknown := asJSON(factsEarlier, dependence.Record{Unknown: true})
+	for name, tensors := range cut.Files {
+		if i := slices.IndexFunc(tensors, func(t checkpoint.Tensor) bool { return t.Name == factsEarlier }); i >= 0 && strings.HasSuffix(name, cuts.FactsFile) {
+			tensors[i], had = unknown, true
+		}
+	}
+	return had
+}
 
 // parseRecord reads a record; nil for an empty text.
 func parseRecord(text []byte) (*dependence.Record, error) {

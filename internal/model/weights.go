@@ -34,10 +34,17 @@ func readWeights(path string) (*weightsFile, error) {
 		return nil, fmt.Errorf("params: %w", err)
 	}
 	w, err := newWeightsFile(path, tensors, metadata)
-	if err == nil && w.names == nil && w.constants != nil {
+	if err != nil {
+		return nil, err
+	}
+	if w.names == nil && w.constants != nil {
 		w.names = namesBeside(path, *w.constants)
 	}
-	return w, err
+	if w.rows == nil {
+		record, _ := experiment.ReadSeenRows(path) // Without a readable record, a warm start withholds its test figures.
+		w.rows, _ = parseRecord(record)
+	}
+	return w, nil
 }
 
 // namesBeside returns the names for a file of an earlier version from the checkpoints in its folder; nil unless it lies in the folder of a
@@ -83,8 +90,8 @@ func newWeightsFile(path string, tensors []checkpoint.Tensor, metadata map[strin
 	if w.names, err = namesIn(metadata); err != nil {
 		return nil, fmt.Errorf("params: %s: %w", path, err)
 	}
-	if w.rows, err = parseRecord([]byte(metadata[rowsKey])); err != nil {
-		return nil, fmt.Errorf("params: %s: metadata %s: %w", path, rowsKey, err)
+	if w.rows, err = parseRecord([]byte(metadata[experiment.SeenRowsKey])); err != nil {
+		return nil, fmt.Errorf("params: %s: metadata %s: %w", path, experiment.SeenRowsKey, err)
 	}
 	return w, nil
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -231,6 +232,11 @@ func (f folder) writeBlend(p *model.Model, l engine.Learner) error {
 	file, err := p.ModelFile(params)
 	if err != nil {
 		return err
+	}
+	if !f.has(experiment.SeenRowsFile) { // Earlier versions had it in the file that is replaced.
+		if err := model.WriteSeenRows(file, f.dir); err != nil {
+			return err
+		}
 	}
 	return file.WriteWhole(f.path(modelFile))
 }

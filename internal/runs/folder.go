@@ -126,8 +126,11 @@ func LoadExperiment(dir string) (*experiment.Config, error) {
 	return experiment.Load(f.path(model.ExperimentFile), nil)
 }
 
-// writeModel writes both files of a run's model.
+// writeModel writes both files of a run's model, and the record of its rows.
 func (f folder) writeModel(m *model.ModelFile) error {
+	if err := model.WriteSeenRows(m, f.dir); err != nil {
+		return err
+	}
 	if err := m.WriteParams(f.path(paramsFile)); err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import glob
 import os
+import pathlib
 import shutil
 from collections.abc import Iterator
 from typing import Any
@@ -12,8 +13,8 @@ from typing import Any
 from . import _folders, _program
 from ._exporter import run_files
 
-# The keys in the metadata with the names of the columns, their categories and the classes, and with the record of the trained rows.
-_NAMES = ("kelvin.columns", "kelvin.rows")
+SEEN_ROWS = "kelvin.rows"  # the key in the metadata with the record of the trained rows, which a run has in seen_rows.json
+_NAMES = ("kelvin.columns", SEEN_ROWS)  # The first has the names of the columns, their categories and the classes.
 
 
 @contextlib.contextmanager
@@ -48,7 +49,10 @@ def names(folder: str) -> dict[str, str]:
     if not os.path.exists(path):
         return {}
     with safe_open(path, "numpy") as file:
-        return {key: text for key, text in (file.metadata() or {}).items() if key in _NAMES}
+        found = {key: text for key, text in (file.metadata() or {}).items() if key in _NAMES}
+    with contextlib.suppress(FileNotFoundError):
+        found.setdefault(SEEN_ROWS, pathlib.Path(folder, "seen_rows.json").read_text())
+    return found
 
 
 def read(folder: str) -> dict[str, Any]:
