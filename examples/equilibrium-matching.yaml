@@ -26,7 +26,7 @@ loss:
 
 sampler:
   kind: flow                 # dx = −f(x, 0) dt
-  duration: 1                # a little longer than the default, 1/ct_multiplier
+  duration: 1                # without this key, the validation rows choose it
   integrator: dopri5
 
 optimizer:

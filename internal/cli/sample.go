@@ -186,7 +186,7 @@ func (r *sampleRequest) bind(cmd console.Call) {
 	f.BoolVar(&r.missing, "missing", false, "leave cells of a csv or parquet file empty as the training rows did, with --run of a table (default: only where a rule says so, and in columns that 5 % of the rows lack; --missing=false: nowhere)")
 	r.product.add(cmd)
 	f.StringVar(&r.png, "png", "", "write each image to this `folder` while it is drawn, for FID tools (noise levels or a scale mixture)")
-	f.StringVar(&r.label, "label", "", "`class` of every sample, with --run (default: all classes; for a conditional field every label in turn)")
+	f.StringVar(&r.label, "label", "", "`class` of every sample, with --run (default: all classes; for a conditional field by their shares)")
 	f.Float64Var(&r.guidance, "guidance", 1, "with --label of an energy the power of p(label | x); for a field the scale of classifier-free guidance (default: the experiment's)")
 	f.BoolVar(&r.raw, "raw", false, "keep the noise of the target rung in the samples, with --run (noise levels or a scale mixture)")
 	f.BoolVar(&r.quick, "quick", false, "approximate samples without a ladder, with --run (noise levels or a scale mixture)")

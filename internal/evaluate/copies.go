@@ -122,7 +122,7 @@ func (e Evaluator) measureCopies(ev *Evaluation) error {
 	if len(heldOut) < minRows*dim {
 		return nil
 	}
-	samples := backend.To64(ev.samples.X[:min(len(ev.samples.X), n*dim)]) // They take their labels in turn.
+	samples := backend.To64(ev.samples.X[:min(len(ev.samples.X), n*dim)])
 	found := findNeighbours(slices.Concat(samples, heldOut), e.Data)
 	if c := compareNeighbours(found[:len(samples)/dim], found[len(samples)/dim:]); !math.IsInf(c.SampleDistance+c.HeldOutDistance, 0) {
 		ev.Copies = c

@@ -21,6 +21,9 @@ func (e Evaluator) Evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	if err != nil {
 		return nil, err
 	}
+	if m, err = UseDuration(ctx, b, m, l); err != nil {
+		return nil, err
+	}
 	e = New(m)
 	l = model.LearnerFor(m, l)
 	var ev *Evaluation
@@ -51,7 +54,8 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	}
 	cfg := e.Config
 	ev := &Evaluation{Name: cfg.Name, Step: l.Step(), Backend: b.Kind(), TestRows: e.Test.N(), Samples: cfg.Evaluate.Samples, Explorer: sampling.Explorer(cfg.Sampler)}
-	ev.LogZOffset = model.LogZOffset(e.Model)
+	ev.LogZOffset, ev.Duration = model.LogZOffset(e.Model), model.ChosenDuration(e.Model)
+	ev.hasGivenLabels = e.Contexts().AreClasses() || cfg.Sampler.Label != nil
 	if note := e.RowsNote(); note != "" {
 		ev.Notes = append(ev.Notes, note)
 	}

@@ -99,6 +99,8 @@ type Evaluation struct {
 	Blend *Blend `json:"blend,omitempty"`
 	// Importance has the method and the log Z of importance sampling, if that has drawn the samples. Later samplings keep both.
 	Importance *weighing.Findings `json:"importance,omitempty"`
+	// Duration is the sampler.duration that the validation rows have chosen for equilibrium matching; 0 if the experiment has one, or needs none.
+	Duration float64 `json:"duration,omitempty"`
 	// RateFactor is the mean factor by which lagging chains have lowered the learning rate over the training; 0 if they never did.
 	RateFactor float64 `json:"learning_rate_factor,omitempty"`
 
@@ -208,10 +210,11 @@ type Evaluation struct {
 
 	subfamilies *subfamily.Measurement // nil without Subfamilies
 
-	examples   []Example       // of a conditional model
-	statesGain bool            // Fit says what the network adds to its base
-	shortened  string          // see [Evaluation.noteShortened]
-	subspace   *model.Subspace // in which the rows lie; nil if they have full rank
+	examples       []Example       // of a conditional model
+	statesGain     bool            // Fit says what the network adds to its base
+	hasGivenLabels bool            // the classes of the samples need not have the shares of the data
+	shortened      string          // see [Evaluation.noteShortened]
+	subspace       *model.Subspace // in which the rows lie; nil if they have full rank
 
 	lossTrend lossTrend // see [AddRate]
 

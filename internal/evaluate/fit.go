@@ -57,8 +57,7 @@ func (ev *Evaluation) detected() string {
 	if ev.finishMMD != nil {
 		_ = ev.finishMMD() // its last caller reports the error
 	}
-	conditional := ev.samples != nil && ev.samples.Labels != nil // their classes need not have the shares of the data
-	if !conditional && ev.DetectionTrain == nil && valueOrZero(ev.MMD2)-significantErrors*valueOrZero(ev.MMDNullSD) > easyMMD2 {
+	if !ev.hasGivenLabels && ev.DetectionTrain == nil && valueOrZero(ev.MMD2)-significantErrors*valueOrZero(ev.MMDNullSD) > easyMMD2 {
 		return fmt.Sprintf("an MMD test easily tells the samples from held-out data (MMD² %.2g; 0 is ideal)", *ev.MMD2)
 	}
 	if ev.DetectionTrain != nil { // the test rows differ from the training rows too

@@ -170,7 +170,11 @@ func (c *Config) fillRequired() {
 	if c.Sampler.IsFlow() {
 		c.fillFlow()
 	}
-	c.fillSection("sampler", c.Sampler.WithDefaults())
+	sampler := c.Sampler.WithDefaults()
+	if ChoosesDuration(c) {
+		sampler.Duration = nil
+	}
+	c.fillSection("sampler", sampler)
 	if len(c.Sampler.Mass) == 0 { // An empty list means that of the kind, and could not be stored.
 		c.Sampler.Mass = samplers.Config{Kind: c.Sampler.Kind}.WithDefaults().Mass
 	}
@@ -202,8 +206,8 @@ func (c *Config) fillFlow() {
 		fill(c, "sampler.negate_velocity", &s.NegateVelocity, new(true))
 		fill(c, "sampler.time_invariant", &s.TimeInvariant, new(!timed))
 	}
-	if value(c.Loss.CTMultiplier) > 0 && s.WithDefaults().Duration != nil {
-		fill(c, "sampler.duration", &s.Duration, new(impliedDuration(c.Loss)))
+	if c.followsEquilibria() && c.hasContext() {
+		fill(c, "sampler.duration", &s.Duration, new(ImpliedDuration(c.Loss)))
 	}
 }
 

@@ -147,9 +147,17 @@ func (c *Config) countFieldWeights() int {
 	return models.NumParams(network)
 }
 
-// impliedDuration returns the time in which a field of equilibrium matching covers a path but for 7 %: its speed is ct_multiplier, and falls
+// followsEquilibria reports whether the sampler follows a field of equilibrium matching for a duration.
+func (c *Config) followsEquilibria() bool {
+	return value(c.Loss.CTMultiplier) > 0 && c.Sampler.IsFlow() && c.Sampler.WithDefaults().Duration != nil
+}
+
+// ChoosesDuration reports whether sampler.duration is left to the validation rows, which choose it for the trained weights.
+func ChoosesDuration(c *Config) bool { return c.Sampler.Duration == nil && c.followsEquilibria() }
+
+// ImpliedDuration returns the time in which a field of equilibrium matching covers a path but for 7 %: its speed is ct_multiplier, and falls
 // in proportion to the rest of the path from ct_threshold on. That is 1/ct_multiplier for the default shape, and never less.
-func impliedDuration(l losses.Config) float64 {
+func ImpliedDuration(l losses.Config) float64 {
 	const rest, thousandths = 0.2 / math.E, 1000
 	slowed := map[string]float64{"linear": 1, "truncated": 1 - value(l.CTThreshold)}[l.CT]
 	time := 1.0

@@ -1,11 +1,12 @@
 package experiment
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 )
 
-func TestEquilibriumMatchingIsSampledForTheTimeOfItsLoss(t *testing.T) {
+func TestEquilibriumMatchingLeavesItsDurationOpen(t *testing.T) {
 	const text = "data: {dataset: two_moons}\nloss: {kind: equilibrium_matching}\n"
 	for set, want := range map[string]float64{
 		"seed=0":               0.25,
@@ -19,8 +20,8 @@ func TestEquilibriumMatchingIsSampledForTheTimeOfItsLoss(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", set, err)
 		}
-		if got := value(c.Sampler.Duration); got != want {
-			t.Errorf("%s: a duration of %g, want %g", set, got, want)
+		if got := cmp.Or(value(c.Sampler.Duration), ImpliedDuration(c.Loss)); got != want || ChoosesDuration(c) == (want == 0.3) {
+			t.Errorf("%s: a first duration of %g, want %g; it is chosen: %t", set, got, want, ChoosesDuration(c))
 		}
 	}
 }

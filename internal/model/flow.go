@@ -4,8 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"sort"
+
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/terms"
+	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -76,7 +80,7 @@ func (m flowRecipe) sample(ctx context.Context, b *backend.Backend, w Snapshot, 
 	return m.sampler.sampleSeparately(ctx, b, run, o)
 }
 
-// labels returns the label of each sample: the requested one, the experiment's, or every label in turn. It is nil for a field without labels.
+// labels returns the label of each sample: the requested one, the experiment's, or a draw by the shares with which the density mixes them. It is nil for a field without labels.
 func (m flowRecipe) labels(o DrawOptions) []int32 {
 	if m.model.Classes == 0 {
 		return nil
@@ -84,9 +88,12 @@ func (m flowRecipe) labels(o DrawOptions) []int32 {
 	if label := cmp.Or(o.Label, m.model.Config.Sampler.Label); label != nil {
 		return slices.Repeat([]int32{int32(*label)}, o.Samples)
 	}
-	out := make([]int32, o.Samples)
+	const labelStream = 6 // under rng.Sample
+	shares, stream := FieldOf(m.model).findLabelShares(), rng.New(o.Seed, rng.Sample, labelStream, 0)
+	ends, out := floats.CumSum(make([]float64, len(shares)), shares), make([]int32, o.Samples)
 	for i := range out {
-		out[i] = int32(i % m.model.Classes)
+		u := stream.Float64() * ends[len(ends)-1]
+		out[i] = int32(sort.Search(len(ends)-1, func(label int) bool { return u < ends[label] }))
 	}
 	return out
 }

@@ -47,7 +47,7 @@ func (f FieldModel) DescribeDensity(b *backend.Backend, theta []float32) (flowde
 	} else if isSmall {
 		batch = max(batch, processorBatch)
 	}
-	flow, err := m.Config.Sampler.NewFlow()
+	flow, err := SamplerOf(m).NewFlow()
 	return flowdensity.Model{Field: followedField(m), Weights: theta, Flow: flow, Shares: f.findLabelShares(), Batch: batch}, err
 }
 
@@ -91,7 +91,7 @@ func (f FieldModel) DescribeExport(theta []float32) (d exporter.Field, err error
 		d.Shape = []int{m.Data.Dim}
 	}
 	if m.Config.Sampler.IsFlow() {
-		flow, err := m.Config.Sampler.NewFlow()
+		flow, err := SamplerOf(m).NewFlow()
 		if err != nil {
 			return d, err
 		}

@@ -16,7 +16,7 @@ import (
 // and is integrated as the sampler section says, in loss.coupling.steps steps.
 func (m *Model) addTeacher() error {
 	cfg := m.Config
-	coupling, sampler := cfg.Loss.Coupling.WithDefaults(), cfg.Sampler
+	coupling, sampler := cfg.Loss.Coupling.WithDefaults(), SamplerOf(m)
 	if coupling.Teacher == "" || m.Data.N() == 0 {
 		return nil
 	}

@@ -85,6 +85,7 @@ type Model struct {
 	reference  *models.NormalMixture       // see [ReferenceMixture]
 	ellipsoid  flat.Base                   // see [Constants]
 	blending   *flat.Blending              // for the trained weights, see [WithBlending]; nil if it is not known
+	duration   float64                     // for the trained weights, see [WithDuration]; 0 if it is not known
 	knownTails *fitonce.Memo[*tails.Tails] // see [tailsFitter.fit]
 	findLayers func() whiten.Layers        // of a plain energy's network; else nil
 	ownKernel  bool                        // the caller brings the kernel, which moves in the units of the states

@@ -66,7 +66,7 @@ type DrawOptions struct {
 	Each      func(*tempering.Round) // called with every round of a ladder
 	Scan      func(made, total int)  // called after every scan of a ladder or of discrete states, see [sampling.TemperOptions]
 	Seed      uint64                 // 0: derived from the experiment's, but different from the training
-	Label     *int                   // label for all samples of a conditional field or energy; nil: the experiment's, or every label in turn
+	Label     *int                   // label for all samples of a conditional field or energy; nil: the experiment's, or all labels
 	// Trajectory requests the states ordered by chain too.
 	Trajectory bool
 	Guidance   *float64 // scale of classifier-free guidance; nil: the experiment's
@@ -84,6 +84,7 @@ type DrawOptions struct {
 	continued    *Continuation                // see [Continued]
 	starts       []float32                    // at which short-run chains or separate runs begin, [n·dim]; nil for new chains
 	first        int                          // the number of the first of these samples among all parts
+	keepsEvery   int                          // steps between the states of separate runs that [Samples.Trajectory] gets, see [FollowField]; 0 for none
 	repulsive    bool                         // see [Sampler.SampleRepulsive]
 	direct       bool                         // see [Directly]
 	evaluated    Evaluated                    // see [KeepingEvaluated]
@@ -186,7 +187,7 @@ func IsThinned(o DrawOptions) bool { return o.thinned }
 
 // separateRuns returns the options for one run of the experiment's sampler on a network for each sample.
 func (sm Sampler) separateRuns(network models.Network, w Snapshot, o DrawOptions) samplers.RunOptions {
-	return samplers.RunOptions{Sampler: sm.model.Config.Sampler.WithoutRepulsion(), Network: network, Params: w.Theta, Chains: o.Samples, Start: o.starts, Seed: o.Seed}
+	return samplers.RunOptions{Sampler: SamplerOf(sm.model).WithoutRepulsion(), Network: network, Params: w.Theta, Chains: o.Samples, Start: o.starts, Seed: o.Seed}
 }
 
 // sampleSeparately returns the ends of independent runs, as flows and descents give them.
@@ -194,10 +195,14 @@ func (sm Sampler) sampleSeparately(ctx context.Context, b *backend.Backend, run 
 	if o.Trajectory {
 		return nil, fmt.Errorf("trajectory: sampler.kind: %s draws every sample separately, leave it out", run.Sampler.Kind)
 	}
+	run.Trajectory, run.Thin = o.keepsEvery > 0, o.keepsEvery
 	trace, err := samplers.Run(ctx, b, run)
 	if err != nil {
 		return nil, err
 	}
 	out := &Samples{X: backend.To32(trace.X), Labels: run.Labels}
+	if run.Trajectory {
+		out.Trajectory = backend.To32(trace.Trajectory)
+	}
 	return out, sampling.FirstNonFinite(out.X, sm.model.Data.Dim)
 }

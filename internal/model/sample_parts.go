@@ -66,7 +66,7 @@ func Helper(m *Model, b *backend.Backend) sampling.Helper {
 		if err != nil {
 			return nil, nil, err
 		}
-		sampled := m
+		sampled := WithDuration(m, p.Duration)
 		if p.Beta != nil {
 			sampled = WithBlending(m, flat.Blending{Beta: *p.Beta, LogFactors: p.LogFactors})
 		}
@@ -93,6 +93,7 @@ type parts struct {
 	Adapted    engine.Adapted
 	Beta       *float64  `cbor:",omitempty"` // of a blend
 	LogFactors []float32 `cbor:",omitempty"`
+	Duration   float64   `cbor:",omitempty"` // see [WithDuration]
 
 	Samples, Size int // in all, and in each part but the last
 	Seed          uint64
@@ -123,9 +124,7 @@ func (sm Sampler) partSize(ctx context.Context, o DrawOptions) int {
 	if !sm.model.recipe().features().separate || o.repulsive || o.Trajectory || shards == 1 {
 		return 0
 	}
-	labels := max(1, sm.model.Classes) // that samples get in turn
-	size := min((o.Samples+shards-1)/shards, maxIndependentChains)
-	return (size + labels - 1) / labels * labels
+	return min((o.Samples+shards-1)/shards, maxIndependentChains)
 }
 
 // drawPart returns the function that draws a part. Descents share compiled programs.
@@ -162,7 +161,7 @@ func (sm Sampler) drawPart(b *backend.Backend, compiled *engine.Programs, w Snap
 // sampleInParts draws independent samples in parts of a size, on the replicas of the job if it has any.
 func (sm Sampler) sampleInParts(ctx context.Context, b *backend.Backend, w Snapshot, o DrawOptions, size int) (*Samples, error) {
 	p := parts{Theta: engine.Bytes(w.Theta), Step: w.Step, Adapted: w.adapted, Samples: o.Samples, Size: size, Seed: o.Seed, Quick: o.Quick,
-		Burn: o.Burn, Gap: o.Gap, Beyond: o.Beyond, Label: o.Label, Guidance: o.Guidance, Starts: engine.Bytes(o.starts)}
+		Burn: o.Burn, Gap: o.Gap, Beyond: o.Beyond, Label: o.Label, Guidance: o.Guidance, Starts: engine.Bytes(o.starts), Duration: sm.model.duration}
 	if blending := BlendingOf(sm.model); blending != nil {
 		p.Beta, p.LogFactors = &blending.Beta, blending.LogFactors
 	}

@@ -151,7 +151,7 @@ func TestEquilibriumMatchingHasTheEnergyOfItsType(t *testing.T) {
 	rows, _ := newCoordinates(2, 10, 0).drawRows(100, 1)
 	o := options(t.TempDir())
 	o.Network = linearField{2}
-	s, _ := trainField(t, loadField(t, "equilibrium_matching", rows, 2, "loss.energy_type=dot", "data.divide=10", "optimizer.lr=1e-30", "train.steps=1"), o)
+	s, _ := trainField(t, loadField(t, "equilibrium_matching", rows, 2, "loss.energy_type=dot", "data.divide=10", "optimizer.lr=1e-30", "train.steps=1", "sampler.duration=0.25"), o)
 	if std, want := stat.StdDev(backend.To64(s.Evaluation.States().X), nil), math.Exp(-2*2*0.25); math.Abs(std/want-1) > 0.1 { // four standard errors
 		t.Errorf("samples with a standard deviation of %.3f, want %.3f", std, want)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs/gonetwork"
 	"github.com/kelvin-ebm/kelvin/internal/runs/inputs"
@@ -155,7 +156,30 @@ func OpenRun(ctx context.Context, dir string, opts OpenOptions) (*Run, error) {
 	if err := r.useBlend(ctx); err != nil {
 		return nil, errors.Join(err, r.Close())
 	}
+	if err := r.useDuration(ctx); err != nil {
+		return nil, errors.Join(err, r.Close())
+	}
 	return r, nil
+}
+
+// useDuration gives a run of equilibrium matching its duration: that of its evaluation, if that is about its weights.
+func (r *Run) useDuration(ctx context.Context) error {
+	m := r.Parts
+	if !experiment.ChoosesDuration(m.Config) {
+		return nil
+	}
+	if ev, err := ReadStoredEvaluation(r.Dir, r.weights()); err == nil { // Questions that need the evaluation report its faults.
+		m = model.WithDuration(m, ev.Duration)
+	}
+	m, err := evaluate.UseDuration(ctx, r.Backend, m, r.Trainer)
+	if err != nil {
+		return fmt.Errorf("run %s: %w", r.Dir, err)
+	}
+	if r.Parts = m; model.ChosenDuration(m) == 0 {
+		r.Notes = append(r.Notes, fmt.Sprintf("sampler.duration cannot be chosen for these weights without the rows, so it is %g: put the data back, or set it",
+			*model.SamplerOf(m).Duration))
+	}
+	return nil
 }
 
 // useBlend makes the run the blend that model.blend asks for. β is that of its evaluation if that is about its weights.

@@ -260,7 +260,7 @@ class Run:
         rungs: int | None = None,
         tempering: _Section = None,
     ) -> Samples:
-        """Draws n states from the model, in the units of the data. A field with labels draws them in turn.
+        """Draws n states from the model, in the units of the data. A field with labels draws them by their shares.
 
         context: for a conditional model, contexts [m, ...] or a data frame, which give ConditionalSamples [m, n, ...]; or a single context,
         as an array or a dict of columns, which gives [n, ...]. Only seed and scans go with it, see `predict`.

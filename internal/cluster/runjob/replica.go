@@ -69,6 +69,9 @@ func inRun(ctx context.Context, p *model.Model, b *backend.Backend, cut *checkpo
 	if err != nil {
 		return nil, err
 	}
+	if trained, err = evaluate.UseDuration(ctx, b, trained, learner); err != nil {
+		return nil, err
+	}
 	dir, err := os.MkdirTemp("", "kelvin-run-")
 	if err != nil {
 		return nil, err

@@ -106,7 +106,7 @@ func samplingOf(spec samplejob.Spec, offer replica.Offer) (replica.Experiment, e
 		if err != nil {
 			return nil, fmt.Errorf("sample.trained.evaluation: %w", err)
 		}
-		trained, err := withStoredBlending(p, evaluated[runs.EvaluationFile])
+		trained, err := withStoredChoices(p, evaluated[runs.EvaluationFile])
 		if err != nil {
 			return nil, fmt.Errorf("sample.trained.evaluation: %w", err)
 		}
@@ -119,14 +119,14 @@ func samplingOf(spec samplejob.Spec, offer replica.Offer) (replica.Experiment, e
 	return spec.Experiment(job, p.Config.Backend), nil
 }
 
-// withStoredBlending returns a model that knows the blending of its weights, if the JSON of its evaluation has one. text may be nil.
-func withStoredBlending(p *model.Model, text []byte) (*model.Model, error) {
+// withStoredChoices returns a model that knows the blending or the duration of its weights, if the JSON of its evaluation has one. text may be nil.
+func withStoredChoices(p *model.Model, text []byte) (*model.Model, error) {
 	if text == nil {
 		return p, nil
 	}
 	var ev evaluate.Evaluation
 	if err := json.Unmarshal(text, &ev); err != nil || ev.Blend == nil {
-		return p, err
+		return model.WithDuration(p, ev.Duration), err
 	}
 	return evaluate.WithBlend(p, ev.Blend)
 }

@@ -92,8 +92,9 @@ func (r Reporter) imagesFigure(as images, x []float64, labels []int32, title, su
 	} else if labels != nil {
 		const columns = 16
 		o.Columns, o.Rows, o.Subtitle = columns, r.Classes, subtitle+", one label in each row"
-		data = byLabel(r.Test.Row, r.Test.Labels, r.Classes, columns)
-		sampled = byLabel(func(i int) []float64 { return x[i*r.Data.Dim : (i+1)*r.Data.Dim] }, labels, r.Classes, columns)
+		sample := func(i int) []float64 { return x[i*r.Data.Dim : (i+1)*r.Data.Dim] }
+		return plots.SampleSheet(o, plots.Sheet{Name: "held-out data", Images: byLabel(as, o, r.Test.Row, r.Test.Labels)},
+			plots.Sheet{Name: "model", Images: byLabel(as, o, sample, labels)})
 	}
 	return plots.SampleSheet(o, plots.Sheet{Name: "held-out data", Images: as.pixels(data)}, plots.Sheet{Name: "model", Images: as.pixels(sampled)})
 }
@@ -114,22 +115,14 @@ func (r Reporter) labelName(y int) string {
 	return strconv.Itoa(y)
 }
 
-// byLabel returns the first rows of every label, with equal counts and at most n each.
-func byLabel[L int | int32](row func(i int) []float64, labels []L, classes, n int) []float64 {
-	of := make([][]int, classes)
+// byLabel returns the pictures of a sheet with one line for each label, which has its first rows. Places that stay empty are black.
+func byLabel[L int | int32](as images, o plots.SheetOptions, row func(i int) []float64, labels []L) []float64 {
+	size := o.Channels * o.Height * o.Width
+	out, counts := slices.Repeat([]float64{o.Lo}, o.Rows*o.Columns*size), make([]int, o.Rows)
 	for i, y := range labels {
-		if int(y) < classes {
-			of[y] = append(of[y], i)
-		}
-	}
-	of = slices.DeleteFunc(of, func(rows []int) bool { return len(rows) == 0 }) // labels without rows
-	for _, members := range of {
-		n = min(n, len(members))
-	}
-	var out []float64
-	for _, members := range of {
-		for _, i := range members[:n] {
-			out = append(out, row(i)...)
+		if int(y) < o.Rows && counts[y] < o.Columns {
+			copy(out[(int(y)*o.Columns+counts[y])*size:], as.pixels(row(i)))
+			counts[y]++
 		}
 	}
 	return out

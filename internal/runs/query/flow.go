@@ -193,7 +193,7 @@ func (m *Model) DescribeFlow() *FlowPath {
 	if !m.isField() {
 		return nil
 	}
-	sampler := m.run.Parts.Config.Sampler.WithDefaults()
+	sampler := model.SamplerOf(m.run.Parts).WithDefaults()
 	flow, err := sampler.NewFlow()
 	if err != nil { // Its sampler is of another kind.
 		return nil
