@@ -86,6 +86,15 @@ def test_a_pickle_answers_the_same_without_rows():
     assert pickle.loads(whole).evaluate()["nll"] is not None
 
 
+def test_a_pickle_has_no_hashes_of_rows():
+    first = train(people())
+    warm = train(people(), warm_start=first)
+    want, contents = warm.log_prob(people()), [pickle.dumps(run) for run in (first, warm)]
+    assert not any(b'"keys' in content for content in contents)
+    shutil.rmtree(warm.folder)
+    np.testing.assert_array_equal(pickle.loads(contents[1]).log_prob(people()), want)
+
+
 def test_a_figure_does_not_replace_an_input():
     people().to_csv("people.csv", index=False)
     figure = train("people.csv").plot("curves")
