@@ -135,10 +135,11 @@ backend: {kind: KIND}
 	if err != nil {
 		t.Fatal(err)
 	}
-	var mean [2]float64
+	var mean, count [2]float64
 	points := run.Parts.InUnits(samples)
 	for i, label := range samples.Labels {
-		mean[label] += points[2*i] / 200
+		count[label]++
+		mean[label] += (points[2*i] - mean[label]) / count[label]
 	}
 	if math.Abs(mean[0]+2) > 0.2 || math.Abs(mean[1]-2) > 0.2 {
 		t.Errorf("means %.2f and %.2f, want −2 and 2", mean[0], mean[1])
