@@ -53,7 +53,9 @@ def is_in(content: bytes, folder: str) -> bool:
     """Reports whether a folder still has the run of an archive."""
     with zipfile.ZipFile(io.BytesIO(content)) as archive:
         paths = {name: pathlib.Path(folder, name) for name in _IDENTIFYING if name in archive.namelist()}
-        return all(path.is_file() and _identify(name, path.read_bytes()) == _identify(name, archive.read(name)) for name, path in paths.items())
+        return all(
+            path.is_file() and _identify(name, path.read_bytes()) == _identify(name, archive.read(name)) for name, path in paths.items()
+        )
 
 
 def _identify(name: str, content: bytes) -> bytes:
