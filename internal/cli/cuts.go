@@ -115,13 +115,12 @@ and that the replay buffer is complete. The exit code is 1 if all checkpoints ar
 			return err
 		}
 		defer done()
-		steps := []int{step}
-		if !cmd.Flags().Changed("cut") {
-			if steps, err = allSteps(cmd.Context(), src); err != nil {
-				return err
-			}
+		var verdicts []verdict
+		if cmd.Flags().Changed("cut") {
+			verdicts, err = verify(cmd.Context(), src, []int{step})
+		} else {
+			verdicts, err = verifyAll(cmd.Context(), src)
 		}
-		verdicts, err := verify(cmd.Context(), src, steps)
 		if err != nil {
 			return err
 		}
@@ -135,6 +134,30 @@ and that the replay buffer is complete. The exit code is 1 if all checkpoints ar
 		return allWhole(verdicts)
 	}
 	return cmd
+}
+
+// verifyAll is [verify] for all cuts, except those that a running training replaces meanwhile.
+func verifyAll(ctx context.Context, src remote.CutSource) (all []verdict, err error) {
+	steps, err := allSteps(ctx, src)
+	if err != nil {
+		return nil, err
+	}
+	for _, step := range steps {
+		one, err := verify(ctx, src, []int{step})
+		if err != nil || !one[0].Whole {
+			if left, listing := allSteps(ctx, src); listing == nil && !slices.Contains(left, step) {
+				continue
+			}
+		}
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, one...)
+	}
+	if all == nil {
+		return verify(ctx, src, []int{remote.LastCut})
+	}
+	return all, nil
 }
 
 func allSteps(ctx context.Context, src remote.CutSource) ([]int, error) {
