@@ -2,6 +2,7 @@ package model
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
@@ -31,6 +32,9 @@ func (m plainRecipe) confineLoss(bare losses.Loss) error {
 			return advice.Keyf("model.periodic", "loss.kind: %s sees only gradients, so it cannot join the ends of a period, and %s does not repeat after model.bounds: "+
 				"use parallel_tempering_cd, or a periodic network, as one of sines and cosines, on model.base: flat", m.model.Config.Loss.Kind, m.nameEnergy())
 		}
+		if m.hasRowsInBox() {
+			states = m.model.bounds()
+		}
 		if states.HasWalls() || leavesSubspace {
 			widths, err := m.chooseWallWidths()
 			m.model.data.Loss = &domain.Loss{Loss: m.model.data.Loss, On: states, Widths: widths}
@@ -38,6 +42,22 @@ func (m plainRecipe) confineLoss(bare losses.Loss) error {
 		}
 	}
 	return nil
+}
+
+// hasRowsInBox reports whether sampler.box is a bound of the rows. A box that cuts through them only restricts the samples.
+func (m plainRecipe) hasRowsInBox() bool {
+	const testedRows = 4096
+	data := m.model.Data
+	if _, walled := m.model.Config.Sampler.Bounds(); !walled || m.model.Kind() != Plain || data.N() == 0 {
+		return false
+	}
+	box := m.model.bounds()
+	for row := range slices.Chunk(subset.Evenly(data, min(data.N(), testedRows)), data.Dim) {
+		if box.Outside(row) >= 0 {
+			return false
+		}
+	}
+	return true
 }
 
 // hasFittedBase reports whether the energy has a Student or a normal mixture besides its network.

@@ -31,6 +31,7 @@ func TestScoreMatchingRespectsTheDomain(t *testing.T) {
 	}{
 		{`model.bounds=["1.."]`, above, []float64{1.01, 1.01, 3, 1.01}},
 		{`model.bounds=["-9..-1"]`, below, []float64{-1.01, -1.01, -3, -1.01}},
+		{"sampler={kind: mala, box: [1, 9]}", above, []float64{1.01, 1.01, 3, 1.01}},
 		{"model.subspace=true", plane, []float64{0, 0, 0, 2 * math.Sqrt2, -2 * math.Sqrt2, 0}},
 	} {
 		for _, loss := range []string{"score_matching", "denoising_score_matching, sigma: 0.05"} {
