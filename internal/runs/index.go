@@ -75,13 +75,17 @@ var signEvery = 30 * time.Second // shorter in tests
 // live updates the time of the metrics file until stop is called, since between two records a large model may compile or train for a long
 // time. Testing the folder's lock instead could stop a training that starts at that moment.
 func (f folder) live() (stop func()) {
+	touch := func(now time.Time) {
+		_ = os.Chtimes(f.path(runlog.MetricsFile), now, now) // ignore errors: the file may not exist yet, and there will be another update
+	}
+	touch(time.Now()) // The records of a resumed run may be old.
 	tick, end, ended := time.NewTicker(signEvery), make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(ended)
 		for {
 			select {
 			case now := <-tick.C:
-				_ = os.Chtimes(f.path(runlog.MetricsFile), now, now) // ignore errors: the file may not exist yet, and there will be another update
+				touch(now)
 			case <-end:
 				return
 			}

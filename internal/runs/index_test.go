@@ -102,3 +102,15 @@ func TestAWatchedRunGoesBack(t *testing.T) {
 		t.Errorf("frames %v at the end, %+v", frames, u.State)
 	}
 }
+
+func TestAResumedRunIsRunningBeforeItsFirstRecord(t *testing.T) {
+	f, long := folder{dir: t.TempDir()}, time.Now().Add(-time.Hour)
+	write(t, f.path(runlog.MetricsFile), "")
+	if err := os.Chtimes(f.path(runlog.MetricsFile), long, long); err != nil {
+		t.Fatal(err)
+	}
+	defer f.live()()
+	if state, why := stateOf(f.dir, runlog.RunInfo{}); state != running {
+		t.Errorf("%s: %s", state, why)
+	}
+}
