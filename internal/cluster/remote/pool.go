@@ -15,7 +15,7 @@ import (
 // AskPoolCards returns the GPUs of a machine in a cluster's pool, for an experiment; 0 if it will train on CPUs.
 func AskPoolCards(ctx context.Context, c *api.Client, cfg *experiment.Config) (int, error) {
 	pool, err := c.Pool(ctx)
-	if errors.As(err, new(*api.Error)) { // the submission reports a refusal that concerns it too
+	if errors.As(err, new(*api.Error)) && !api.IsTransient(err) { // the submission reports a refusal that concerns it too
 		err = nil
 	}
 	if cfg.Backend.Kind == backend.CUDA { // Its replicas may start later.

@@ -56,6 +56,7 @@ type Client struct {
 	at          *atomic.Uint32 // endpoint that is tried first; shared with the clients of Reading
 	credential  *atomic.Value  // string that replaces the token in Ask; also shared
 	exchanged   bool           // the credential replaces the token everywhere
+	pace        *pacer         // nil: requests begin at once
 }
 
 // Consistency of reads, see Client.Reading.
@@ -213,6 +214,7 @@ func (c *Client) send(ctx context.Context, r request) (*http.Response, error) {
 
 // attempt sends a request to one endpoint. sent reports whether the request may have been executed.
 func (c *Client) attempt(ctx context.Context, to *url.URL, r request) (_ *http.Response, sent bool, _ *Error) {
+	c.pace.wait(ctx)
 	ctx, cancel := context.WithCancelCause(ctx)
 	silence := r.silence
 	if silence == 0 {

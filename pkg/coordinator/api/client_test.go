@@ -535,3 +535,32 @@ func TestTheNextCallAvoidsASilentEndpoint(t *testing.T) {
 		t.Errorf("error %v, and endpoint %d is next, want a timeout and endpoint 1", err, c.at.Load())
 	}
 }
+
+func TestAStreamThatBreaksWithinALineGoesOn(t *testing.T) {
+	var asked atomic.Int32
+	url := serve(t, func(w http.ResponseWriter, _ *http.Request) {
+		if asked.Add(1) == 1 {
+			fmt.Fprint(w, `{"step": 1}`+"\n"+`{"st`)
+			_ = http.NewResponseController(w).Flush()
+			panic(http.ErrAbortHandler)
+		}
+		w.Header().Set("Trailer", EndTrailer)
+		fmt.Fprintln(w, `{"step": 2}`)
+		w.Header().Set(EndTrailer, "end")
+	})
+	if got, err := dial(t, Config{Endpoints: []string{url}}).LastMetrics(t.Context(), "x", -1, 5); err != nil || len(got) != 2 {
+		t.Errorf("%v, %v, want both records", got, err)
+	}
+}
+
+func TestRequestsKeepTheirPace(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		pace, begin := new(Client).Paced(40).pace, time.Now()
+		for range 81 {
+			pace.wait(t.Context())
+		}
+		if took := time.Since(begin); took != 2*time.Second {
+			t.Errorf("%v for 80 gaps, at 40 a second", took)
+		}
+	})
+}

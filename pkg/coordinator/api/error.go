@@ -74,6 +74,12 @@ func Errorf(code Code, format string, args ...any) *Error {
 	return &Error{Code: code, Message: fmt.Sprintf(format, args...)}
 }
 
+// IsTransient reports whether an error only says that no coordinator has answered, led or had time, so that a later call may succeed.
+func IsTransient(err error) bool {
+	e, is := errors.AsType[*Error](err)
+	return is && (e.Code == NoLeader || e.Code == Unavailable || e.Code == Timeout)
+}
+
 // HTTP returns the HTTP status for an answer with this error.
 func (e *Error) HTTP() int {
 	if e.Status != 0 {

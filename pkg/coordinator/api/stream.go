@@ -144,6 +144,7 @@ func (c *Client) follow(ctx context.Context, next func() request, each func(line
 		}
 		lines := bufio.NewScanner(res.Body)
 		lines.Buffer(nil, maxLine)
+		lines.Split(scanWholeLines)
 		for lines.Scan() {
 			pause = firstPause
 			if len(lines.Bytes()) == 0 { // a sign of life
@@ -171,6 +172,9 @@ func (c *Client) follow(ctx context.Context, next func() request, each func(line
 		}
 	}
 }
+
+// scanWholeLines is [bufio.ScanLines] without the beginning of a line in which the connection broke.
+func scanWholeLines(data []byte, _ bool) (int, []byte, error) { return bufio.ScanLines(data, false) }
 
 // Headers of this interface.
 const (
