@@ -28,7 +28,7 @@ type DataDifference struct {
 // CompareData compares the files that two experiments read, with their labels and contexts. Columns and categories are matched by name. The
 // error is that of reading the earlier ones.
 func CompareData(was, now *experiment.Config) (DataDifference, error) {
-	if sameFiles(was, now) {
+	if SameFiles(was, now) {
 		return DataDifference{}, nil
 	}
 	found, err := compareFile(was, now, "data.path")
@@ -42,8 +42,8 @@ func CompareData(was, now *experiment.Config) (DataDifference, error) {
 	return DataDifference{Text: "in data.test_path, " + test.Text}, nil
 }
 
-// sameFiles reports whether two experiments name the same files, or single files with the same bytes.
-func sameFiles(was, now *experiment.Config) bool {
+// SameFiles reports whether two experiments name the same files, or single files with the same bytes.
+func SameFiles(was, now *experiment.Config) bool {
 	return slices.EqualFunc(was.DataFiles(), now.DataFiles(), func(a, b experiment.DataFile) bool {
 		if a.Key != b.Key {
 			return false
@@ -55,6 +55,9 @@ func sameFiles(was, now *experiment.Config) bool {
 		}
 		if os.SameFile(one, other) {
 			return true
+		}
+		if one.Size() != other.Size() {
+			return false
 		}
 		sum := hashOfFile(a.At)
 		return sum != nil && bytes.Equal(sum, hashOfFile(b.At))
