@@ -202,6 +202,9 @@ func concludeComparison(c *runs.Comparison) (notes []string) {
 		}
 		notes = append(notes, text)
 	}
+	if len(c.Settings) > 1 && slices.ContainsFunc(c.Settings, func(s *summary.Setting) bool { return s.Rank > 0 && s.MissingShare(c.By) > 0 }) {
+		notes = append(notes, fmt.Sprintf("settings whose seeds do not all have a %s are ranked after the complete ones", c.By.Title))
+	}
 	if c.SharesFirstWeights() {
 		notes = append(notes, "the seeds share their first weights, which come from one file: they vary only the batches and the noise")
 	}
@@ -215,6 +218,10 @@ func concludeComparison(c *runs.Comparison) (notes []string) {
 	switch lead := c.Lead; {
 	case c.Settings[1].Rank == 0:
 		text += ", the only one that is ranked"
+	case best.MissingShare(c.By) > 0:
+		text += fmt.Sprintf(", with only %d of %d seeds; no setting is complete", best.Counts[c.By.Key], len(best.Runs))
+	case c.Settings[1].MissingShare(c.By) > 0:
+		text += ", the only one that is complete"
 	case lead == nil:
 		text += "; whether its lead is more than chance needs several seeds"
 	case lead.WithinError:

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
+	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -68,7 +70,8 @@ Seeds are repetitions: each setting is trained with all of them, and gets their 
 a table, the best first, and in the sweep's folder compared.png and the best settings as an experiment, best.yaml.
 
 To continue an interrupted sweep, run the same command again: finished runs are kept, and the others continue from
-their last checkpoints. You can also add values or samples to a sweep.
+their last checkpoints. You can also add values or samples to a sweep, but not change its rows or its network. If the result
+of a run is unknown, as after a lost connection or a cancelled job, nothing is ranked and the exit code is 8.
 
   --set optimizer.lr=0.001,0.01             two values
   --set model.hidden=[64,64],[128,128]      two lists: commas within brackets, braces and quotes belong to a value
@@ -77,7 +80,7 @@ their last checkpoints. You can also add values or samples to a sweep.
   --set train.steps=2000                    one value, for all
 
 --budget 10m searches instead: each training run uses settings similar to those that were good before. To continue the search,
-run the same command with a longer budget. After eight runs, settings.png in the folder shows which settings matter.`,
+run the same command with a longer budget. From eight settings on, settings.png in the folder shows the result against each key.`,
 		Example: `  coordinator sweep two-moons.yaml --set optimizer.lr=0.003,0.01,0.03 --set tempering.rungs=4,6
   coordinator sweep two-moons.yaml --samples 20 --set optimizer.lr=1e-3..1e-1:log --set tempering.rungs=3..8 --stop-early
   coordinator sweep two-moons.yaml --budget 10m --set optimizer.lr=1e-4..1e-1:log --set tempering.rungs=3..8
@@ -106,6 +109,9 @@ run the same command with a longer budget. After eight runs, settings.png in the
 	f.out.AddWithCSV(cmd)
 	cmd.Flags().BoolVar(&f.chooseKeys, "choose-data-keys", false, "for the Python package, as that of train")
 	cmd.Flags().Lookup("choose-data-keys").Hidden = true
+	fl.StringVar(&f.plan.Given, "given", "", "for the Python package: the experiment of this call, whose network must be the sweep's")
+	fl.Lookup("given").Hidden = true
+	fl.Lookup("patience").Usage += "; once runs are submitted, a sweep waits without limit unless this is given"
 	console.AddEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) }
 	return cmd
@@ -173,7 +179,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 	if f.dir == "" {
 		f.dir = "runs/" + plan.Name() + "-sweep"
 	}
-	if err := plan.Open(f.dir); err != nil {
+	if err := plan.Open(cmd.Context(), f.dir); err != nil {
 		return console.UsageError{Err: err}
 	}
 	if f.by == "" && plan.LacksValidationRows() {
@@ -195,11 +201,15 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 			return err
 		}
 		defer client.Close()
-		onCluster := &clusterSweep{cmd: cmd, flags: f, client: client, name: plan.Name()}
+		onCluster := newClusterSweep(cmd, f, client, plan.Name())
 		if err := onCluster.check(plan); err != nil {
 			return err
 		}
-		o.Train = onCluster.train
+		if !f.dryRun {
+			onCluster.watcher = remote.NewWatcher(onCluster.client, onCluster.tellOutage)
+			defer onCluster.watcher.Close()
+		}
+		o.Train, o.Elsewhere = onCluster.train, true
 		if f.parallel == 0 {
 			o.Parallel = len(plan.Trials)
 		}
@@ -225,6 +235,9 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 		}
 	}
 	result, err := train(cmd.Context(), o)
+	if errors.As(err, new(sweep.UnknownError)) {
+		return console.PartialError{Err: err}
+	}
 	if err != nil {
 		return err
 	}
@@ -320,7 +333,7 @@ func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
 			fmt.Fprintf(w, "%02d  warning: %s\n", t.Number, note)
 		}
 		goesOn := ""
-		if t.State != sweep.Waiting {
+		if t.State != sweep.Waiting && !f.submit {
 			goesOn = ", continues from its last checkpoint"
 		}
 		fmt.Fprintf(w, "%02d  %s%s\n", t.Number, plan.Varied(t), goesOn)
@@ -346,7 +359,7 @@ func (f *sweepFlags) tell(w io.Writer, plan *sweep.Plan, o *sweep.Options) {
 		left := len(plan.Left(f.stopEarly))
 		if left > 0 && f.budget == 0 {
 			text += fmt.Sprintf("; %d to go", left)
-			if takes, measured := plan.Remaining(o.Parallel, f.stopEarly); measured {
+			if takes, measured := plan.Remaining(o.Parallel, f.stopEarly); measured && !f.submit {
 				text += ", " + training.Roughly(takes)
 				f.told.say(takes)
 			}

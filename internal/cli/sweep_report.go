@@ -41,18 +41,18 @@ func (f *sweepFlags) report(cmd *cobra.Command, plan *sweep.Plan, r *sweep.Resul
 	return nothingToChoose(r)
 }
 
-// drawMatters draws the influence of the settings and describes it, or says that a search needs more trainings; "" if a grid has too few.
+// drawMatters draws the result against each key, and describes their influence if it can be told; "" if there are too few settings.
 func (f *sweepFlags) drawMatters(plan *sweep.Plan, r *sweep.Result) (string, error) {
-	matters := r.Matters()
-	if matters == nil && f.figure.path == "" {
-		if _, found := r.Best(); f.budget > 0 && found {
-			return fmt.Sprintf("what decides is known after %d settings: the same command with a longer --budget goes on", sweep.FewestToCompare), nil
-		}
+	if !r.CanDraw() && f.figure.path == "" {
 		return "", nil
 	}
 	f.figure.path = cmp.Or(f.figure.path, filepath.Join(f.dir, "settings.png"))
 	if err := f.figure.save(func() (*plots.Figure, error) { return r.Figure(plan.Name()) }); err != nil {
 		return "", err
+	}
+	matters := r.Matters()
+	if matters == nil {
+		return fmt.Sprintf("the result against each key is in %s; shares need a whole grid or --samples, whose keys are independent", f.figure.path), nil
 	}
 	var parts []string
 	for _, m := range matters {

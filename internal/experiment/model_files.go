@@ -106,6 +106,15 @@ func (c *Config) namedFiles() map[string]*string {
 	return files
 }
 
+// ModelFiles returns the paths of the files that a training needs besides its data, by their keys, such as model.path.
+func (c *Config) ModelFiles() map[string]string {
+	paths := map[string]string{}
+	for key, name := range c.namedFiles() {
+		paths[key] = *name
+	}
+	return paths
+}
+
 // keptAs returns the name under which a run keeps the file of a key.
 func (c *Config) keptAs(key string, content []byte) string {
 	var form string

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"maps"
 	"path"
 	"reflect"
 	"slices"
@@ -43,6 +44,20 @@ func MarshalSet(c *Config) ([]byte, error) {
 	}
 	w := &writer{only: func(path string) bool { _, set := c.origins[path]; return set || path == "name" }}
 	return w.write(open, c.facts.text)
+}
+
+// ListStated returns the sorted keys whose values are the user's. Of a stored experiment, which has all keys, only flags count.
+func ListStated(c *Config) (keys []string) {
+	for _, key := range slices.Sorted(maps.Keys(keyFields())) {
+		isFlagged := false
+		for path, o := range c.origins {
+			isFlagged = isFlagged || o.Flag != "" && (path == key || strings.HasPrefix(path, key+"."))
+		}
+		if isFlagged || c.isGiven(key) && !c.facts.text.isStored() {
+			keys = append(keys, key)
+		}
+	}
+	return keys
 }
 
 // unstretched returns a schedule whose length depends on the run again, unless the experiment set its length.

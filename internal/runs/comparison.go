@@ -40,34 +40,8 @@ func Compare(runs []*Outcome, by string) (*Comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	if runs[0].Data != "" && !slices.ContainsFunc(runs, func(r *Outcome) bool { return r.Data != runs[0].Data }) {
-		differences = slices.DeleteFunc(differences, func(d experiment.Difference) bool { return d.Key == "data.path" }) // copies of one file
-	}
-	return CompareBy(runs, differences, chooseNamingKeys(differences), by), nil
-}
-
-// chooseNamingKeys returns few keys that tell all settings apart: many differences are only defaults that follow from another.
-func chooseNamingKeys(differences []experiment.Difference) (keys []string) {
-	candidates := slices.DeleteFunc(slices.Clone(differences), func(d experiment.Difference) bool { return IsSeed(d.Key) })
-	if len(candidates) == 0 {
-		return nil
-	}
-	precedence := func(d experiment.Difference) int {
-		causes := []bool{d.Key == "loss.kind", d.Key == "model.kind", strings.HasSuffix(d.Key, ".kind"), !slices.Contains(d.Values, ""), true}
-		return slices.Index(causes, true)
-	}
-	slices.SortStableFunc(candidates, func(a, b experiment.Difference) int { return cmp.Compare(precedence(a), precedence(b)) })
-	names, told := make([]string, len(candidates[0].Values)), 1
-	for _, d := range candidates {
-		longer := slices.Clone(names)
-		for i := range longer {
-			longer[i] += "\n" + d.Values[i]
-		}
-		if n := len(slices.Compact(slices.Sorted(slices.Values(longer)))); n > told {
-			keys, names, told = append(keys, d.Key), longer, n
-		}
-	}
-	return keys
+	differences = mergeCopies(runs, differences)
+	return CompareBy(runs, differences, chooseNamingKeys(runs, differences), by), nil
 }
 
 // CompareBy compares runs with known differences, and names their settings by some of these keys. A figure of the test rows as by stands
@@ -96,8 +70,11 @@ func CompareBy(runs []*Outcome, differences []experiment.Difference, keys []stri
 
 // groupSeeds returns the indices of the runs of each setting. Two runs with the same seeds are no repetitions, and stay apart.
 func (c *Comparison) groupSeeds() (groups [][]int) {
+	differences := slices.DeleteFunc(slices.Clone(c.Differences), func(d experiment.Difference) bool {
+		return !canChangeAny(d.Key, c.Runs) && !slices.Contains(c.Keys, d.Key)
+	})
 	differ := func(i, j int, inSeeds bool) bool {
-		return slices.ContainsFunc(c.Differences, func(d experiment.Difference) bool { return IsSeed(d.Key) == inSeeds && d.Values[i] != d.Values[j] })
+		return slices.ContainsFunc(differences, func(d experiment.Difference) bool { return IsSeed(d.Key) == inSeeds && d.Values[i] != d.Values[j] })
 	}
 	for i := range c.Runs {
 		at := slices.IndexFunc(groups, func(group []int) bool {
@@ -111,7 +88,7 @@ func (c *Comparison) groupSeeds() (groups [][]int) {
 	return groups
 }
 
-// newSetting returns the setting of the runs with some indices. If no key differs, it has the name of the first.
+// newSetting returns the setting of the runs with some indices. If no key that can change the model differs, it has the name of the first.
 func (c *Comparison) newSetting(group []int) *summary.Setting {
 	var runs []*summary.Run
 	for _, i := range group {
@@ -125,9 +102,12 @@ func (c *Comparison) newSetting(group []int) *summary.Setting {
 	}
 	var words []string
 	for _, key := range c.Keys {
-		if value, has := s.Values[key]; has {
-			words = append(words, key+"="+value)
+		if canChangeAny(key, c.Runs) && s.Values[key] != "" {
+			words = append(words, key+"="+s.Values[key])
 		}
+	}
+	if len(words) == 0 && len(c.Keys) > 0 && canChangeAny(c.Keys[0], c.Runs) { // as in an ablation
+		words = []string{"without " + c.Keys[0]}
 	}
 	s.Name = cmp.Or(strings.Join(words, " "), runs[0].Name)
 	return s

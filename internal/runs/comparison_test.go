@@ -2,6 +2,7 @@ package runs
 
 import (
 	"fmt"
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -46,5 +47,45 @@ func TestCurvesAreOfSettings(t *testing.T) {
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestSettingsAreNamedByWhatWasVaried(t *testing.T) {
+	const text = "data: {path: rows.csv}\nmodel: {kind: mlp, hidden: [4]}\nloss: {kind: denoising_score_matching}\ntrain: {steps: 100}\n"
+	outcome := func(isRecorded bool, sets []string) *Outcome {
+		dir, rows := t.TempDir(), "a,b\n" // Each run has its own copy, as from Python.
+		for i := range 200 {
+			rows += fmt.Sprintf("%g,%g\n", float64(i*37%101)/50, float64(i*53%103)/50)
+		}
+		write(t, filepath.Join(dir, "rows.csv"), rows)
+		cfg, err := experiment.ParseLocal(filepath.Join(dir, "x.yaml"), []byte(text), sets)
+		if err != nil {
+			t.Fatal(err)
+		}
+		o := &Outcome{Run: summary.New(summary.Source{Name: "run", StepsWanted: cfg.Train.Steps}), Config: cfg}
+		if isRecorded {
+			o.Stated = experiment.ListStated(cfg)
+		}
+		return o
+	}
+	for _, tc := range []struct {
+		name       string
+		isRecorded bool
+		sets, want []string
+	}{
+		{"an ablation", true, []string{"train.score_prior=0", "evaluate.figures=false"}, []string{"train.score_prior"}},
+		{"a key that others follow", true, []string{"model.base=none"}, []string{"model.base"}},
+		{"two keys", true, []string{"train.batch=8", "model.hidden=[8]"}, []string{"model.hidden", "train.batch"}},
+		{"the length", true, []string{"train.steps=200"}, []string{"train.steps"}},
+		{"the length of jobs", false, []string{"train.steps=200"}, []string{"train.steps"}},
+		{"nothing that counts", true, []string{"train.log_every=7", "evaluate.samples=9", "backend.threads=1"}, nil},
+	} {
+		c, err := Compare([]*Outcome{outcome(tc.isRecorded, nil), outcome(tc.isRecorded, tc.sets)}, "")
+		if err != nil || !slices.Equal(c.Keys, tc.want) {
+			t.Errorf("%s: %v, %v, want %v", tc.name, c.Keys, err, tc.want)
+		}
+	}
+	if c, err := Compare([]*Outcome{outcome(true, nil), outcome(true, []string{"seed=1", "evaluate.figures=false"})}, ""); err != nil || len(c.Settings) != 1 {
+		t.Errorf("%d settings, %v, want the two seeds of one", len(c.Settings), err)
 	}
 }

@@ -5,9 +5,11 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/support/files"
 )
 
 // SweepFile is in the folder of a sweep, next to the folders of its runs.
@@ -99,6 +101,8 @@ func (f folderFinder) places(dirs ...string) (out []place) {
 		found[seen.real] = true
 		group := path.Join(c.sweep, c.name)
 		switch {
+		case strings.HasPrefix(c.name, files.TempPrefix):
+			return
 		case seen.run:
 			out = append(out, place{c.dir, c.sweep, info.ModTime()})
 			return

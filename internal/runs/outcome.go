@@ -29,6 +29,7 @@ type Outcome struct {
 	Dir     string // "" for a job of a cluster
 	Config  *experiment.Config
 	Records []runlog.Record
+	Stated  []string // the keys that the user has set, at the start or on resuming; nil if they are not known
 }
 
 // ReadOutcome reads what a run has written so far. It may still be training.
@@ -43,6 +44,11 @@ func ReadOutcome(dir string) (*Outcome, error) {
 	}
 	if o.Run, err = ReadSummary(dir); err != nil {
 		return nil, err
+	}
+	info, _ := runlog.ReadRunInfo(dir) // There is none before the first cut, and the summary has reported other errors.
+	o.Stated = info.Stated
+	for _, change := range info.Changes {
+		o.Stated = append(o.Stated, change.Key)
 	}
 	return o, nil
 }

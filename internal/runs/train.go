@@ -162,6 +162,7 @@ type run struct {
 	moved    bool            // the data are the same, but at another path than in the run's experiment
 	notes    []string        // about the data of a resumed run
 	chosen   string          // what was chosen before the training, in a sentence
+	stated   []string        // see [runlog.RunInfo]
 	monitor  evaluate.Monitor
 	caller   advice.Caller // who gets the notes
 	troubles evaluate.Announcer
@@ -211,7 +212,7 @@ func Train(ctx context.Context, cfg *experiment.Config, opts Options) (summary *
 	if err := checkParts(ctx, parts, opts); err != nil {
 		return nil, err
 	}
-	r := &run{caller: advice.CallerOf(ctx), opts: opts, parts: parts, folder: folder{dir: opts.Out}, lastCut: -1, notes: notes, replaced: others}
+	r := &run{caller: advice.CallerOf(ctx), opts: opts, parts: parts, folder: folder{dir: opts.Out}, lastCut: -1, notes: notes, replaced: others, stated: experiment.ListStated(given)}
 	var cut *checkpoint.Cut
 	var skipped []error
 	unlock, err := r.lockFolder(ctx)
@@ -392,7 +393,7 @@ func (r *run) start() (err error) {
 
 // newInfo returns the content of run.json for a new run, without the backend.
 func (r *run) newInfo() runlog.RunInfo {
-	return runlog.RunInfo{Chosen: r.chosen, Name: r.parts.Config.Name, Version: r.opts.Version, Command: r.opts.Command, Seed: r.parts.Config.Seed,
+	return runlog.RunInfo{Chosen: r.chosen, Stated: r.stated, Name: r.parts.Config.Name, Version: r.opts.Version, Command: r.opts.Command, Seed: r.parts.Config.Seed,
 		Replicas: max(1, r.opts.Replicas), StepsWanted: r.parts.Steps, Generations: 1, Started: time.Now().UTC(), DefaultTrajectoryBytes: training.DefaultTrajectoryBytes}
 }
 

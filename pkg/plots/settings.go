@@ -16,7 +16,7 @@ type Setting struct {
 	Name    string
 	Values  []string  // one for each training, numbers or words
 	Results []float64 // one for each training
-	Share   float64   // share of the differences between results that this setting explains, from 0 to 1
+	Share   float64   // share of the differences between results that this setting explains, from 0 to 1; NaN if it is not known
 }
 
 // Settings draws the results of trainings against each of their settings, a panel for each. Numbers that span more than two decades have a
@@ -35,7 +35,11 @@ func Settings(title, subtitle, result string, of ...Setting) (*Figure, error) {
 		}
 		x, names, logarithm := s.axis()
 		lo, hi := resultRange(s.Results)
-		strips = append(strips, strip{title: fmt.Sprintf("%s decides %s", s.Name, percent(s.Share)), height: 110, axes: func(th Theme) *plot.Plot {
+		heading := s.Name
+		if !math.IsNaN(s.Share) {
+			heading += " decides " + percent(s.Share)
+		}
+		strips = append(strips, strip{title: heading, height: 110, axes: func(th Theme) *plot.Plot {
 			p := newAxes(th, s.Name, result)
 			p.X.Min, p.X.Max, p.Y.Min, p.Y.Max = slices.Min(x), slices.Max(x), lo, hi
 			switch {

@@ -47,6 +47,9 @@ type RunInfo struct {
 	// DefaultTrajectoryBytes is the default of train.trajectory_bytes with which the run began; 0 if it began without a limit.
 	DefaultTrajectoryBytes int `json:"default_trajectory_bytes,omitempty"`
 
+	// Stated has the keys of the experiment whose values were the user's when the run began; nil if that is not known.
+	Stated []string `json:"stated,omitempty"`
+
 	// Changes lists the settings that were changed when the run was resumed, in order.
 	Changes []Change `json:"changes,omitempty"`
 
@@ -133,7 +136,7 @@ func (r *RunInfo) UnmarshalJSON(data []byte) error {
 		return err
 	}
 	// Set the fields with omitzero and omitempty, so that their keys are in the result.
-	sample := RunInfo{DefaultTrajectoryBytes: 1, Chosen: "-", ChainsOn: "-", Command: []string{""}, Changes: []Change{{}}, Ended: Failed, Why: "-", Reached: 1, Started: time.Unix(0, 0).UTC(), Finished: time.Unix(0, 0).UTC()}
+	sample := RunInfo{DefaultTrajectoryBytes: 1, Chosen: "-", ChainsOn: "-", Command: []string{""}, Stated: []string{""}, Changes: []Change{{}}, Ended: Failed, Why: "-", Reached: 1, Started: time.Unix(0, 0).UTC(), Finished: time.Unix(0, 0).UTC()}
 	fields, err := sample.ownKeys()
 	if err != nil {
 		return err

@@ -298,7 +298,7 @@ func FuzzParseLine(f *testing.F) {
 func TestRunInfoSurvivesWritingAndReading(t *testing.T) {
 	dir := t.TempDir()
 	want := RunInfo{
-		Name: "two-moons", Version: "v0.1.0", Command: []string{"coordinator", "train", "a&b<c>.yaml"}, Digest: "ab12", Seed: math.MaxUint64,
+		Name: "two-moons", Version: "v0.1.0", Command: []string{"coordinator", "train", "a&b<c>.yaml"}, Stated: []string{"seed"}, Digest: "ab12", Seed: math.MaxUint64,
 		Backend: "xla:cpu", Fingerprint: "avx512, 2 threads", Replicas: 1, Steps: 40, StepsWanted: 100, Seconds: 1.5,
 		Started: time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC),
 	}

@@ -12,7 +12,7 @@ import shutil
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Literal
 
-from . import _cluster, _experiment, _findings, _folders, _frames, _program, _signals
+from . import _cluster, _experiment, _folders, _frames, _program, _signals
 from ._connection import Connection
 from ._job import Job, metadata_flags
 from ._progress import Progress
@@ -67,7 +67,8 @@ def sweep(
     server, cluster: if one is given, the runs are jobs of that cluster, named after out. token, token_file and ca are as in `kelvin.submit`.
 
     out gets a folder for each run, a copy of the data and the network, the curves as compared.png, and the best setting as best.yaml.
-    With resume=True the same call continues an interrupted sweep, or adds values to a finished one.
+    With resume=True the same call continues an interrupted sweep, or adds values to a finished one. Other rows or another network are
+    refused; the sweep keeps the first weights with which it began.
     """
     if "callback" in sections:
         raise TypeError("callback: a sweep has none: use stop_early=True, or train with kelvin.train and call kelvin.compare")
@@ -91,6 +92,8 @@ def sweep(
     )
     result: dict[str, Any] = {}
     with _signals.deferred_termination(), prepared as experiment:
+        if os.path.exists(os.path.join(folder, _INPUTS)):  # The program compares the networks by what they compute.
+            flags.append(f"--given={experiment.file}")
         file = _keep_inputs(experiment, folder, on_cluster)
         with Progress(None, show=progress) as shown:
 
@@ -207,8 +210,6 @@ def _keep_inputs(experiment: _experiment.Experiment, folder: str, on_cluster: bo
     if others := [name for name in different + missing if not name.endswith(_NETWORK_FILES)]:
         what = "arguments" if others == [file.name] else "data"
         raise ValueError(f"resume: the sweep in {folder} began with other {what}: repeat its call, or give another out")
-    if different:
-        _findings.warn("other_settings", f"resume: the sweep in {folder} keeps the network and the first weights with which it began")
     return str(kept / file.name)
 
 

@@ -36,7 +36,7 @@ def test_a_sweep_averages_its_seeds_and_goes_on():
     assert a["checksum"] == b["checksum"]
     assert table["nll"][0] == pytest.approx((a["nll_data_units"] + b["nll_data_units"]) / 2)
     assert table["nll_seed_err"][0] == pytest.approx(abs(a["nll"] - b["nll"]) / 2)
-    assert "seed" not in pathlib.Path("study/best.yaml").read_text()
+    assert "\nseed: 1\n" in pathlib.Path("study/best.yaml").read_text()
     _program.run("config", "validate", "study/best.yaml")
 
     pandas.testing.assert_frame_equal(kelvin.compare("study"), table)
@@ -51,6 +51,26 @@ def test_a_sweep_averages_its_seeds_and_goes_on():
         X, settings={"optimizer.lr": [0.001], "train.batch": [8, 16, 32], "seed": [1, 2]}, out="study", resume=True, **SMALL
     )
     assert len(more) == 3 and set(table["seconds"]) < set(more["seconds"])
+
+
+def test_a_sweep_goes_on_only_with_its_network():
+    jnp = pytest.importorskip("jax.numpy")
+
+    def sweep(seed, activation, width=4):
+        weights = {"w": np.random.default_rng(seed).normal(size=(2, width)).astype("f")}
+        network = (lambda params, x: activation(x @ params["w"]).sum(1)), weights
+        options = {**SMALL, "model": {"base": "gaussian"}, "steps": 2}
+        return kelvin.sweep(X, network, settings={"seed": [1, 2]}, out="own", resume=True, **options)
+
+    def read_runs():
+        return {path: path.read_bytes() for path in pathlib.Path("own").glob("0*/*") if path.is_file()}
+
+    table, before = sweep(0, jnp.tanh), read_runs()
+    for other in (jnp.cos, 4), (jnp.tanh, 5):
+        with pytest.raises(kelvin.KelvinError, match="the network is not that of the sweep"):
+            sweep(0, *other)
+    pandas.testing.assert_frame_equal(sweep(1, jnp.tanh), table)
+    assert read_runs() == before
 
 
 def test_a_refused_sweep_leaves_its_folder_free():

@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
@@ -96,23 +97,8 @@ func compareExperiments(ctx context.Context, was, now *experiment.Config) (found
 	if found.Order = data.OnlyOrder; !found.Order {
 		found.Data = data.Text
 	}
-	if model.WithExportsOf(was, now) != nil {
-		rows, _, err := model.ReadRows(was)
-		if err != nil {
-			return found, err
-		}
-		differences, err := model.CompareExports(ctx, was, now, rows)
-		if len(differences) > 0 {
-			found.Network = "in " + differences[0].Part + ", " + differences[0].How
-		}
-		if errors.Is(err, model.ErrOtherNetwork) {
-			found.Network = "this is " + err.Error()
-		} else if err != nil {
-			return found, err
-		}
-	}
-	if found.Network == "" && !model.SameWarmStart(was, now) {
-		found.Network = "the training begins at other weights"
+	if found.Network, err = runs.CompareNetworks(ctx, was, now); err != nil {
+		return found, err
 	}
 	found.Settings, err = otherSettings(was, now)
 	return found, err

@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 
@@ -17,56 +18,61 @@ type Matter struct {
 	Share float64 // share of the variance between runs that the setting explains, from 0 to 1
 }
 
-// FewestToCompare is the smallest number of trainings for which the influence of settings can be estimated.
-const FewestToCompare = 8
+// fewestToCompare is the smallest number of trainings for which the influence of settings can be estimated.
+const fewestToCompare = 8
 
-// Matters returns the settings of a sweep with their influence on the result, the strongest first; nil if too few trainings have the figure.
+// Matters returns the settings of a sweep with their influence on the result, the strongest first. It returns nil if too few trainings have
+// the figure, and unless the values are [Result.Independent]: a search narrows all keys at once, so that idle ones would look important.
 //
 // The share is ω² (Hays 1963) of the trainings' ranks, grouped by the value of the setting: the variance that the groups explain, minus
 // what they would explain by chance. It measures each setting alone, not interactions. Numbers with many values are grouped with their
-// neighbours.
+// neighbours. Trainings without a rank share the last place, since leaving them out would make the keys of the rest depend on each other.
 func (r *Result) Matters() (out []Matter) {
-	of := r.compared()
-	if len(of) < FewestToCompare {
+	if !r.Independent || !r.CanDraw() {
 		return nil
 	}
 	for _, key := range r.Keys {
-		out = append(out, Matter{key, omegaSquared(groupsOf(of, key))})
+		out = append(out, Matter{key, omegaSquared(groupsOf(r.Settings, len(r.compared()), key))})
 	}
 	slices.SortStableFunc(out, func(a, b Matter) int { return cmp.Compare(b.Share, a.Share) })
 	return out
 }
+
+// CanDraw reports whether enough settings are ranked for [Result.Figure].
+func (r *Result) CanDraw() bool { return len(r.compared()) >= fewestToCompare }
 
 // compared returns the ranked settings, the best first.
 func (r *Result) compared() []*summary.Setting {
 	return slices.DeleteFunc(slices.Clone(r.Settings), func(s *summary.Setting) bool { return s.Rank == 0 })
 }
 
-// groupsOf returns the ranks of trainings, grouped by equal or neighbouring values of a key.
-func groupsOf(of []*summary.Setting, key string) (groups [][]float64) {
+// groupsOf returns the ranks of trainings, of which so many are ranked, grouped by equal or neighbouring values of a key. It leaves out those
+// that do not read the key: they differ by their kind.
+func groupsOf(of []*summary.Setting, ranked int, key string) (groups [][]float64) {
 	type one struct {
 		text  string
 		value float64
 		rank  float64
 	}
 	numbers, different := true, map[string]bool{}
-	all := make([]one, len(of))
-	for i, t := range of {
-		v, err := strconv.ParseFloat(t.Values[key], 64)
-		numbers = numbers && err == nil
-		all[i], different[t.Values[key]] = one{t.Values[key], v, float64(i)}, true
+	var all []one
+	for _, t := range of {
+		text, reads := t.Values[key]
+		if !reads {
+			continue
+		}
+		v, err := strconv.ParseFloat(text, 64)
+		numbers, different[text] = numbers && err == nil, true
+		all = append(all, one{text, v, cmp.Or(float64(t.Rank), float64(ranked+1+len(of))/2)})
 	}
 	const maxGroups = 4
 	if numbers && len(different) > maxGroups {
 		slices.SortStableFunc(all, func(a, b one) int { return cmp.Compare(a.value, b.value) })
-		for k := range maxGroups {
-			var group []float64
-			for _, o := range all[k*len(all)/maxGroups : (k+1)*len(all)/maxGroups] {
-				group = append(group, o.rank)
+		for i := range all {
+			if all[i].text = strconv.Itoa(i * maxGroups / len(all)); i > 0 && all[i].value == all[i-1].value { // Equal values are sorted by their ranks.
+				all[i].text = all[i-1].text
 			}
-			groups = append(groups, group)
 		}
-		return groups
 	}
 	byText := map[string]int{}
 	for _, o := range all {
@@ -99,19 +105,24 @@ func omegaSquared(groups [][]float64) float64 {
 		}
 	}
 	free := n - float64(len(groups))
-	if len(groups) < 2 || free < 1 {
+	if len(groups) < 2 || free < 1 || between+within == 0 {
 		return 0
 	}
 	error := within / free
 	return max(0, (between-float64(len(groups)-1)*error)/(between+within+error))
 }
 
-// Figure plots the deciding figure against every setting that varied, the most influential first.
+// Figure plots the deciding figure against every setting that varied, with the shares of [Result.Matters] if there are any.
 func (r *Result) Figure(name string) (*plots.Figure, error) {
 	of := r.compared()
+	if !r.CanDraw() {
+		return nil, fmt.Errorf("which setting matters: %d settings have a %s, want at least %d", len(of), r.By.Title, fewestToCompare)
+	}
 	matters := r.Matters()
 	if matters == nil {
-		return nil, fmt.Errorf("which setting matters: %d settings have a %s, want at least %d", len(of), r.By.Title, FewestToCompare)
+		for _, key := range r.Keys {
+			matters = append(matters, Matter{key, math.NaN()})
+		}
 	}
 	var panels []plots.Setting
 	for _, m := range matters {

@@ -20,12 +20,17 @@ type Plan struct {
 	Trials []*Trial
 	Notes  []string // tell what was left out, one line each
 
-	base   *experiment.Config // the experiment without any setting
-	reader Reader
-	name   string
-	dir    string
-	index  trialIndex
-	models buildable
+	base    *experiment.Config // the experiment without any setting
+	reader  Reader
+	name    string
+	dir     string
+	index   trialIndex
+	models  buildable
+	given   string // see [PlanOptions.Given]
+	trained bool   // this process has begun a training
+	holes   bool   // invalid combinations were left out
+
+	exports map[string]*experiment.Config // see [Plan.checkInputs]
 
 	search *search // nil for a grid or random samples
 
@@ -37,7 +42,7 @@ type Trial struct {
 	Number int      `json:"number"` // its number in the sweep's folder, from 1
 	Set    []string `json:"set"`    // settings that replace the file's values, in the form of --set
 	State  string   `json:"state"`
-	Why    string   `json:"why,omitempty"` // why it was stopped or failed
+	Why    string   `json:"why,omitempty"` // why it was stopped, has failed, or is unknown
 	Took   float64  `json:"seconds"`       // time that the sweep has spent on it
 
 	Config *experiment.Config `json:"-"`
@@ -50,9 +55,10 @@ type Trial struct {
 const (
 	Waiting     = "waiting"
 	Interrupted = "interrupted" // continued when the sweep is started again
-	Finished    = "finished"
-	Stopped     = "stopped" // stopped early, since others were better
-	Failed      = "failed"
+	Finished    = "finished"    // its folder has the ended training, with an evaluation
+	Stopped     = "stopped"     // stopped early, since others were better
+	Failed      = "failed"      // the training itself has failed
+	Unknown     = "unknown"     // something else kept the sweep from its result, such as a lost connection, a cancelled job or a full disk
 )
 
 // PlanOptions select the combinations of settings to train.
@@ -65,6 +71,8 @@ type PlanOptions struct {
 	DataDir string
 	// Reader reads the experiment with the settings of a run; nil for [experiment.ForReplicas].
 	Reader Reader
+	// Given is the file of a later export of the experiment, whose network [Plan.Open] compares with the sweep's; "" for none.
+	Given string
 }
 
 // Reader reads the file of an experiment, with settings in the form of --set.
@@ -74,7 +82,7 @@ type Reader interface {
 
 // New reads the settings of a sweep, see [parseSetting], and checks the experiments of all trainings.
 func New(file string, sets []string, o PlanOptions) (*Plan, error) {
-	p := &Plan{File: file, reader: o.Reader, models: buildable{}}
+	p := &Plan{File: file, reader: o.Reader, models: buildable{}, given: o.Given}
 	if p.reader == nil {
 		p.reader = experiment.ForReplicas{DataDir: o.DataDir}
 	}
@@ -176,6 +184,7 @@ func (p *Plan) check(combinations [][]string, skip bool) error {
 	case invalid > 0 && (!skip || len(p.Trials) == 0):
 		return fmt.Errorf("no valid experiment: %d of %d runs; none has begun (--skip-invalid leaves these out):\n%s", invalid, len(combinations), strings.Join(faults, "\n"))
 	case invalid > 0:
+		p.holes = true
 		p.Notes = append(p.Notes, fmt.Sprintf("left out as no valid experiment: %d of %d combinations: %s", invalid, len(combinations), strings.Join(faults, "; ")))
 	}
 	for _, key := range slices.Sorted(maps.Keys(unread)) {

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
@@ -14,6 +15,9 @@ type Result struct {
 	*runs.Comparison
 	BestFile string // file with the experiment of the best setting; "" if none is ranked
 
+	// Independent says that the values of each key were chosen without regard to the others and to the results, see [Result.Matters].
+	Independent bool
+
 	trials map[*summary.Run]*Trial
 }
 
@@ -21,7 +25,12 @@ type Result struct {
 func (r *Result) TrialOf(run *summary.Run) *Trial { return r.trials[run] }
 
 // result ranks the settings, and writes the best experiment.
-func (p *Plan) result(by string) (*Result, error) {
+func (p *Plan) result(ctx context.Context, by string) (*Result, error) {
+	if p.trained { // A file may have been replaced meanwhile.
+		if _, err := p.checkInputs(ctx); err != nil {
+			return nil, err
+		}
+	}
 	r, err := p.rank(by)
 	if err != nil {
 		return nil, err
@@ -30,13 +39,14 @@ func (p *Plan) result(by string) (*Result, error) {
 	if !found {
 		return r, p.removeBest()
 	}
-	r.BestFile, err = p.writeBest(r.TrialOf(best.Runs[0]), fmt.Sprintf("the best of %d, %s %s", len(r.Settings), r.By.Title, best.Format(r.By)))
+	first := best.Runs[slices.IndexFunc(best.Runs, func(run *summary.Run) bool { return run.Basis(r.By) != "" })]
+	r.BestFile, err = p.writeBest(r.TrialOf(first), fmt.Sprintf("the best of %d, %s %s", len(r.Settings), r.By.Title, best.Format(r.By)))
 	return r, err
 }
 
 // rank reads the outcomes and ranks their settings by a figure, "" for the usual one.
 func (p *Plan) rank(by string) (*Result, error) {
-	r := &Result{trials: map[*summary.Run]*Trial{}}
+	r := &Result{Independent: p.search == nil && !p.holes, trials: map[*summary.Run]*Trial{}}
 	var outcomes []*runs.Outcome
 	for _, t := range p.Trials {
 		outcome, err := runs.ReadOutcome(p.Folder(t))

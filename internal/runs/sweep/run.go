@@ -22,14 +22,22 @@ type Job struct {
 	Each   func(runlog.Record) // call it with every record; it may cancel the training's context; may be nil
 	// SetSteps takes the length of the training, which a larger batch on GPUs shortens. The goroutine that calls Each may call it.
 	SetSteps func(int)
+	// Submitted lets the next job begin, with [Options.Elsewhere]; so does the end of this one.
+	Submitted func()
 }
 
 // Options are the options of Run.
 type Options struct {
-	Train     func(context.Context, Job) error // trains a job; returns runs.ErrInterrupted if the context was cancelled and the state is saved
-	Parallel  int                              // number of runs at the same time; 0 is 1
-	By        string                           // key of the figure that decides, see [runs.KeyFigures]; "" takes the first that all have
-	StopEarly bool                             // end runs that are worse than the others
+	// Train trains a job. It returns runs.ErrInterrupted if the context was cancelled and the state is saved, and an [UnknownError] for
+	// any other error that is not a failure of the training.
+	Train func(context.Context, Job) error
+	// Elsewhere says that Train submits the jobs, which it then gets one after the other, see [Job.Submitted]. It does not continue from the
+	// checkpoints in a job's folder, but replaces the folder in the end.
+	Elsewhere bool
+
+	Parallel  int    // number of runs at the same time; 0 is 1
+	By        string // key of the figure that decides, see [runs.KeyFigures]; "" takes the first that all have
+	StopEarly bool   // end runs that are worse than the others
 
 	Begin func(*Trial)                // called when a training run begins
 	End   func(*Trial, *runs.Outcome) // called when a training run has ended, with its outcome or nil
@@ -52,8 +60,8 @@ func Here(opts runs.Options) func(context.Context, Job) error {
 				job.Each(rec)
 			}
 		}
-		_, err := runs.Train(ctx, job.Trial.Config, opts)
-		return err
+		_, err := runs.Train(ctx, job.Trial.Config.Clone(), opts)
+		return classifyError(err, job.Dir)
 	}
 }
 
@@ -68,7 +76,8 @@ func (p *Plan) Left(stopEarly bool) (left []*Trial) {
 }
 
 // Run trains the remaining trials and returns the ranking. If the context is cancelled, running trainings save their state, the error is
-// runs.ErrInterrupted, and a new plan in the same folder continues them. If a training fails, the others continue.
+// runs.ErrInterrupted, and a new plan in the same folder continues them. If a training fails, the others continue. So they do if
+// the result of one is unknown, but nothing is ranked then, and the error is an [UnknownError].
 func (p *Plan) Run(ctx context.Context, o Options) (_ *Result, err error) {
 	leave, err := p.enter()
 	if err != nil {
@@ -85,16 +94,26 @@ func (p *Plan) Run(ctx context.Context, o Options) (_ *Result, err error) {
 	if err := p.run(ctx, p.Left(o.StopEarly), o, race); err != nil {
 		return nil, err
 	}
-	return p.result(o.By)
+	return p.result(ctx, o.By)
 }
 
-// run trains some trials. It only returns errors of the sweep itself, and runs.ErrInterrupted.
+// run trains some trials. It only returns errors of the sweep itself, runs.ErrInterrupted, and an [UnknownError].
 func (p *Plan) run(ctx context.Context, trials []*Trial, o Options, race *race) error {
+	if len(trials) == 0 {
+		return nil
+	}
+	if err := p.removeBest(); err != nil { // It was chosen without these.
+		return err
+	}
+	p.trained = true
 	var mu sync.Mutex // guards the index, and serialises the callbacks
 	group, within := errgroup.WithContext(ctx)
 	group.SetLimit(max(1, o.Parallel))
 	for _, t := range trials {
+		turn := make(chan struct{})
+		submitted := sync.OnceFunc(func() { close(turn) })
 		group.Go(func() error {
+			defer submitted()
 			if within.Err() != nil {
 				return nil
 			}
@@ -107,7 +126,7 @@ func (p *Plan) run(ctx context.Context, trials []*Trial, o Options, race *race) 
 			p.clock.Lock()
 			t.now = &progress{began: began}
 			p.clock.Unlock()
-			state, why, err := p.train(within, t, o, race)
+			state, why, err := p.train(within, t, o, race, submitted)
 			if err != nil {
 				return err
 			}
@@ -123,6 +142,9 @@ func (p *Plan) run(ctx context.Context, trials []*Trial, o Options, race *race) 
 			}
 			return p.write()
 		})
+		if o.Elsewhere {
+			<-turn
+		}
 	}
 	if err := group.Wait(); err != nil {
 		return err
@@ -131,18 +153,21 @@ func (p *Plan) run(ctx context.Context, trials []*Trial, o Options, race *race) 
 		done := len(p.Trials) - len(p.Left(o.StopEarly))
 		return fmt.Errorf("%w after %d of %d runs, saved in %s: continue with the same command", runs.ErrInterrupted, done, len(p.Trials), p.dir)
 	}
-	return nil
+	return p.refuseUnknown()
 }
 
-// train trains one trial, from the beginning or from its last cut, and sets its state. It only returns errors of the sweep itself.
-func (p *Plan) train(ctx context.Context, t *Trial, o Options, race *race) (state, why string, err error) {
-	job := Job{Trial: t, Dir: p.Folder(t), Resume: exists(p.Folder(t)) && stateOf(p.Folder(t)) != Waiting}
+// train trains one trial, from the beginning or from its last cut, and returns its state. It only returns errors of the sweep itself.
+func (p *Plan) train(ctx context.Context, t *Trial, o Options, race *race, submitted func()) (state, why string, err error) {
+	if state, err = readState(p.Folder(t)); err != nil {
+		return "", "", err
+	}
+	job := Job{Trial: t, Dir: p.Folder(t), Resume: state != Waiting && !o.Elsewhere, Submitted: submitted}
 	job.SetSteps = func(steps int) {
 		p.clock.Lock()
 		defer p.clock.Unlock()
 		t.Steps = steps
 	}
-	if !job.Resume {
+	if state == Waiting {
 		// A training that was killed before its first cut cannot be continued.
 		if err := os.RemoveAll(job.Dir); err != nil {
 			return "", "", err
@@ -172,15 +197,6 @@ func (p *Plan) train(ctx context.Context, t *Trial, o Options, race *race) (stat
 			o.Each(t)
 		}
 	}
-	err = o.Train(ctx, job)
-	behind, late := errors.AsType[runs.Stop](context.Cause(ctx))
-	switch {
-	case err == nil:
-		return Finished, "", nil
-	case errors.Is(err, runs.ErrInterrupted) && late:
-		return Stopped, behind.Why, nil
-	case ctx.Err() != nil:
-		return Interrupted, "", nil
-	}
-	return Failed, err.Error(), nil
+	state, why = judgeEnd(ctx, job.Dir, o.Train(ctx, job))
+	return state, why, nil
 }

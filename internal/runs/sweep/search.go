@@ -210,7 +210,7 @@ func (p *Plan) Search(ctx context.Context, o Options, budget time.Duration) (_ *
 			return nil, err
 		}
 	}
-	return p.result(o.By)
+	return p.result(ctx, o.By)
 }
 
 // spent is the total time of the trainings.
@@ -264,7 +264,10 @@ func (p *Plan) propose(by string) ([]*Trial, error) {
 	first := len(p.Trials)
 	for _, t := range trials {
 		p.Trials = append(p.Trials, t)
-		p.adopt(len(p.Trials) - 1)
+		if err := p.adopt(len(p.Trials) - 1); err != nil {
+			return nil, err
+		}
+		t.Config = p.withKeptExports(t.Config)
 	}
 	return p.Trials[first:], nil
 }
@@ -342,8 +345,8 @@ func (p *Plan) remember() error {
 			return fmt.Errorf("training %02d of %s: %w", old.Number, p.dir, err)
 		}
 		old.Config.Name = fmt.Sprintf("%s-%02d", old.Config.Name, old.Number)
-		if old.State != Stopped {
-			old.State = stateOf(p.Folder(old))
+		if err := p.updateState(old); err != nil {
+			return err
 		}
 		p.Trials = append(p.Trials, old)
 	}

@@ -107,7 +107,7 @@ func TestASearchEndsWithItsBudgetAndGoesOn(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := plan.Open(dir); err != nil {
+		if err := plan.Open(t.Context(), dir); err != nil {
 			t.Fatal(err)
 		}
 		result, err := plan.Search(context.Background(), Options{Train: func(ctx context.Context, job Job) error {
@@ -122,8 +122,8 @@ func TestASearchEndsWithItsBudgetAndGoesOn(t *testing.T) {
 		}
 		return result
 	}
-	if r := search(35 * time.Second); len(r.Runs) != 3 || len(trained) != 3 || r.BestFile == "" {
-		t.Fatalf("%d runs of 10 s in 35 s, ranked %d, best in %q", len(trained), len(r.Runs), r.BestFile)
+	if r := search(35 * time.Second); len(r.Runs) != 3 || len(trained) != 3 || r.BestFile == "" || r.Independent {
+		t.Fatalf("%d runs of 10 s in 35 s, ranked %d, best in %q, independent: %t", len(trained), len(r.Runs), r.BestFile, r.Independent)
 	}
 	if r := search(55 * time.Second); len(r.Runs) != 5 || len(trained) != 5 {
 		t.Errorf("%d runs in 55 s, ranked %d, want 5 with the 3 of before", len(trained), len(r.Runs))
@@ -134,7 +134,7 @@ func TestASearchEndsWithItsBudgetAndGoesOn(t *testing.T) {
 }
 
 func TestTheSettingThatDecidesIsFound(t *testing.T) {
-	r := &Result{Comparison: &runs.Comparison{Keys: []string{"batch", "rate"}}}
+	r := &Result{Independent: true, Comparison: &runs.Comparison{Keys: []string{"batch", "rate"}}}
 	for i := range 40 { // only the rate matters; the batch alternates
 		r.Settings = append(r.Settings, &summary.Setting{Rank: i + 1, Values: map[string]string{"rate": strconv.Itoa(i), "batch": strconv.Itoa(i % 4)}})
 	}
@@ -143,7 +143,37 @@ func TestTheSettingThatDecidesIsFound(t *testing.T) {
 	if len(got) != 2 || got[0].Key != "rate" || math.Abs(got[0].Share-0.93) > 0.01 || got[1].Share > 0.01 {
 		t.Errorf("%+v", got)
 	}
-	if r.Settings = r.Settings[:5]; r.Matters() != nil {
+	if r.Independent = false; r.Matters() != nil {
+		t.Error("the settings of a search have shares")
+	}
+	if _, err := r.Figure("search"); err != nil {
+		t.Error(err)
+	}
+	if r.Independent, r.Settings = true, r.Settings[:5]; r.Matters() != nil {
 		t.Error("five runs said something")
+	}
+}
+
+// In a grid, adam always beats sgd, which sometimes fails. The key that only adam reads does not matter.
+func TestIdleKeysGetNoShareOfAnother(t *testing.T) {
+	r := &Result{Independent: true, Comparison: &runs.Comparison{Keys: []string{"kind", "beta"}}}
+	for i, beta := range []string{"1", "2", "2", "1", "1", "2", "2", "1"} {
+		r.Settings = append(r.Settings, &summary.Setting{Rank: i + 1, Values: map[string]string{"kind": "adam", "beta": beta}})
+	}
+	for _, rank := range []int{9, 10, 0, 0} {
+		r.Settings = append(r.Settings, &summary.Setting{Rank: rank, Values: map[string]string{"kind": "sgd"}})
+	}
+	if got := r.Matters(); got[0].Key != "kind" || got[0].Share < 0.5 || got[1].Share != 0 {
+		t.Errorf("%+v", got)
+	}
+	file := write(t, moons)
+	for want, set := range map[bool]string{true: "train.batch=8,16", false: "train.batch=8,16,-1"} {
+		p, err := New(file, []string{set}, PlanOptions{SkipInvalid: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r, err := p.rank(""); err != nil || r.Independent != want {
+			t.Errorf("%s: %v, want independent: %t", set, err, want)
+		}
 	}
 }

@@ -66,8 +66,8 @@ func TestSeedsAreRepetitions(t *testing.T) {
 	if best, _ := r.Best(); len(r.Settings) != 2 || best.Name != "train.batch=16" || best.Figures[r.By.Key] != 3 || !r.Lead.WithinError {
 		t.Errorf("the best of %d is %+v, by %+v", len(r.Settings), best, r.Lead)
 	}
-	if text, err := os.ReadFile(r.BestFile); err != nil || strings.Count(string(text), "seed") != 1 || !strings.Contains(string(text), "seed: 3") {
-		t.Errorf("%v, want only the seed of the file in:\n%s", err, text)
+	if text, err := os.ReadFile(r.BestFile); err != nil || !strings.Contains(string(text), "\nseed: 4\n") || !strings.Contains(string(text), "  seed: 3\n") {
+		t.Errorf("%v, want the first seed, and that of the file for the data, in:\n%s", err, text)
 	}
 }
 

@@ -245,7 +245,7 @@ func open(t *testing.T, file, dir string, sets ...string) *Plan {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := p.Open(dir); err != nil {
+	if err := p.Open(t.Context(), dir); err != nil {
 		t.Fatal(err)
 	}
 	return p
@@ -314,7 +314,7 @@ func TestSweepGoesOn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := other.Open(dir); err == nil || !strings.Contains(err.Error(), "model.hidden is [9], and was [8]") {
+	if err := other.Open(t.Context(), dir); err == nil || !strings.Contains(err.Error(), "model.hidden is [9], and was [8]") {
 		t.Errorf("%v, want the key that differs", err)
 	}
 }

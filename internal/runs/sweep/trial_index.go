@@ -1,7 +1,7 @@
 package sweep
 
 import (
-	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,13 +9,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // Names of the files in a sweep's folder, which also has a run's folder for each training.
@@ -36,9 +34,9 @@ type trialIndex struct {
 	Split []string `json:"split,omitempty"`
 }
 
-// Open sets the folder of the sweep. It numbers the trials, and reads their progress in earlier sweeps there. It writes nothing. Call it
-// once, before Run.
-func (p *Plan) Open(dir string) error {
+// Open sets the folder of the sweep. It numbers the trials, and reads their progress in earlier sweeps there. It refuses other inputs than
+// those of the runs there, and writes nothing. Call it once, before Run.
+func (p *Plan) Open(ctx context.Context, dir string) error {
 	b := &p.index
 	p.dir = dir
 	path := filepath.Join(dir, bookFile)
@@ -66,16 +64,20 @@ func (p *Plan) Open(dir string) error {
 		}
 	}
 	for i := range p.Trials {
-		p.adopt(i)
+		if err := p.adopt(i); err != nil {
+			return err
+		}
 	}
 	if p.search != nil {
-		return p.remember()
+		if err := p.remember(); err != nil {
+			return err
+		}
 	}
-	return nil
+	return p.adoptInputs(ctx)
 }
 
 // adopt gives trial i a number, or the number and the progress that it has in the folder.
-func (p *Plan) adopt(i int) {
+func (p *Plan) adopt(i int) error {
 	b, t := &p.index, p.Trials[i]
 	if known := slices.IndexFunc(b.Trials, func(o *Trial) bool { return slices.Equal(o.Set, t.Set) }); known >= 0 {
 		old := b.Trials[known]
@@ -89,56 +91,11 @@ func (p *Plan) adopt(i int) {
 		b.Trials = append(b.Trials, t)
 	}
 	t.Config.Name = fmt.Sprintf("%s-%02d", t.Config.Name, t.Number)
-	if t.State != Stopped {
-		t.State = stateOf(p.Folder(t))
-	}
+	return p.updateState(t)
 }
 
 // Folder returns the run's folder of a trial, after Open.
 func (p *Plan) Folder(t *Trial) string { return filepath.Join(p.dir, fmt.Sprintf("%02d", t.Number)) }
-
-// stateOf returns the state of the training in a folder. Failed trainings count as interrupted, so that they are tried again from their last cut.
-func stateOf(dir string) string {
-	info, err := runlog.ReadRunInfo(dir)
-	switch {
-	case err != nil: // there is no cut to continue from
-		return Waiting
-	case info.Finished.IsZero():
-		return Interrupted
-	}
-	if _, err := runs.ReadStoredEvaluation(dir, runs.StoredWeights{Step: info.Steps}); err != nil {
-		return Interrupted
-	}
-	return Finished
-}
-
-// sameBase returns an error if the experiment differs from the one of the trainings in the folder.
-func (p *Plan) sameBase() error {
-	dir := p.dir
-	path := filepath.Join(dir, baseFile)
-	began, err := experiment.Load(path, nil)
-	if err != nil {
-		return fmt.Errorf("the sweep in %s: %w", dir, err)
-	}
-	now := p.base.Clone()
-	now.KeepDefaults(began)
-	differences, err := experiment.Differences([]*experiment.Config{began, now})
-	if err != nil {
-		return err
-	}
-	if len(differences) == 0 {
-		return nil
-	}
-	d := differences[0]
-	return fmt.Errorf("%s: %s is %s, and was %s when the sweep in %s began: want the same file, or another folder as --out", p.File, d.Key, orNone(d.Values[1]), orNone(d.Values[0]), dir)
-}
-
-func orNone(value string) string {
-	if value == "" {
-		return "left out"
-	}
-	return value
-}
 
 // enter locks the sweep's folder, since two sweeps there would take each other's trainings for failed ones. leave unlocks it and must be called.
 func (p *Plan) enter() (leave func() error, err error) {
@@ -182,34 +139,4 @@ func (p *Plan) write() error {
 func exists(path string) bool {
 	_, err := os.Stat(path)
 	return err == nil
-}
-
-// removeBest removes the choice of an earlier ranking.
-func (p *Plan) removeBest() error {
-	if err := os.Remove(filepath.Join(p.dir, bestFile)); !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	return nil
-}
-
-// writeBest writes the experiment of a trial with only the keys that were set, and without the seeds that the sweep varies. If there are
-// none, training it gives the same result as the trial, bit for bit.
-func (p *Plan) writeBest(t *Trial, why string) (string, error) {
-	set := slices.DeleteFunc(slices.Clone(t.Set), func(s string) bool { return runs.IsSeed(keyOf(s)) && slices.Contains(p.Keys, keyOf(s)) })
-	cfg, err := p.loadTrial(set)
-	if err != nil {
-		return "", err
-	}
-	cfg.Name += "-best"
-	cfg.Backend.Kind = t.Config.Backend.Kind
-	if err := cfg.Rebase(p.dir); err != nil {
-		return "", err
-	}
-	text, err := experiment.MarshalSet(cfg)
-	if err != nil {
-		return "", err
-	}
-	path := filepath.Join(p.dir, bestFile)
-	note := fmt.Sprintf("# %s with %s: %s.\n", filepath.Base(p.File), cmp.Or(strings.Join(set, ", "), "no changes"), why)
-	return path, runs.WriteFile(path, append([]byte(note), text...))
 }

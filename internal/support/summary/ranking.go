@@ -78,26 +78,32 @@ func (s *Setting) Format(f Figure) string {
 	return f.format(s.Figures[f.Key], s.Errors[f.Key])
 }
 
-// basis is [Run.Basis] for the mean of a figure. Seeds may have different splits, if all settings have the same ones.
-func (s *Setting) basis(f Figure) string {
-	var all []string
+// listBases returns [Run.Basis] for the mean of a figure, sorted; nil if it cannot be ranked. Seeds may have different splits, if all
+// settings have the same ones.
+func (s *Setting) listBases(f Figure) (all []string) {
 	for _, r := range s.listCounted() {
 		if r.Has(f.Key) {
 			all = append(all, r.Basis(f))
 		}
 	}
 	if slices.Contains(all, "") {
-		return ""
+		return nil
 	}
 	slices.Sort(all)
-	return strings.Join(slices.Compact(all), ",")
+	return slices.Compact(all)
+}
+
+// MissingShare returns the share of the runs that lack a figure, since they have failed, were stopped, or could not measure it reliably. The
+// mean of the others is then too good.
+func (s *Setting) MissingShare(f Figure) float64 {
+	return float64(len(s.Runs)-s.Counts[f.Key]) / float64(len(s.Runs))
 }
 
 // Ranking orders settings by the mean of a figure.
 type Ranking struct {
 	By       Figure
 	Settings []*Setting // the best first; those that are not ranked follow in their given order
-	Lead     *Lead      // nil unless two settings are ranked, each with several seeds
+	Lead     *Lead      // nil unless two settings are ranked, each with several seeds that all have the figure
 }
 
 // Lead is the advantage of the best setting over the second.
@@ -110,25 +116,22 @@ type Lead struct {
 }
 
 // Rank sets the ranks of the largest group of settings whose values of a figure are comparable. If several settings have the figure and no
-// two of them agree in their basis, none is ranked.
+// two of them agree in their basis, none is ranked. Settings with the figure for all seeds come first, then the others by their
+// [Setting.MissingShare].
 func Rank(settings []*Setting, by Figure) Ranking {
-	bases, sizes, usual := map[*Setting]string{}, map[string]int{}, ""
-	for _, s := range settings {
-		if s.Rank, bases[s] = 0, s.basis(by); bases[s] != "" {
-			if sizes[bases[s]]++; sizes[bases[s]] > sizes[usual] {
-				usual = bases[s]
-			}
-		}
-	}
+	isComparable := findComparable(settings, by)
 	var ranked, others []*Setting
 	for _, s := range settings {
-		if usual != "" && bases[s] == usual && (sizes[usual] > 1 || len(sizes) == 1) {
+		if s.Rank = 0; isComparable[s] {
 			ranked = append(ranked, s)
 		} else {
 			others = append(others, s)
 		}
 	}
 	slices.SortStableFunc(ranked, func(a, b *Setting) int {
+		if order := cmp.Compare(a.MissingShare(by), b.MissingShare(by)); order != 0 {
+			return order
+		}
 		if by.Higher {
 			a, b = b, a
 		}
@@ -138,10 +141,45 @@ func Rank(settings []*Setting, by Figure) Ranking {
 		s.Rank = i + 1
 	}
 	r := Ranking{By: by, Settings: append(ranked, others...)}
-	if len(ranked) > 1 {
+	if len(ranked) > 1 && ranked[1].MissingShare(by) == 0 {
 		r.Lead = measureLead(ranked[0], ranked[1], by)
 	}
 	return r
+}
+
+// findComparable returns the settings that [Rank] ranks. One that lacks seeds may also lack their splits.
+func findComparable(settings []*Setting, by Figure) map[*Setting]bool {
+	bases, groups := map[*Setting][]string{}, map[string][]*Setting{}
+	var firsts, incomplete, largest []*Setting
+	for _, s := range settings {
+		if bases[s] = s.listBases(by); bases[s] == nil {
+			continue
+		}
+		name := strings.Join(bases[s], ",")
+		if groups[name] = append(groups[name], s); len(groups[name]) == 1 {
+			firsts = append(firsts, s)
+		}
+		if s.MissingShare(by) > 0 {
+			incomplete = append(incomplete, s)
+		}
+	}
+	for _, first := range firsts {
+		all := bases[first]
+		group := groups[strings.Join(all, ",")]
+		for _, s := range incomplete {
+			if len(bases[s]) < len(all) && !slices.ContainsFunc(bases[s], func(basis string) bool { return !slices.Contains(all, basis) }) {
+				group = append(group, s)
+			}
+		}
+		if len(group) > len(largest) && (len(group) > 1 || len(firsts) == 1) {
+			largest = group
+		}
+	}
+	found := map[*Setting]bool{}
+	for _, s := range largest {
+		found[s] = true
+	}
+	return found
 }
 
 // Best returns the first setting; false if none is ranked.
@@ -167,7 +205,7 @@ func (r Ranking) WhyUnranked(s *Setting) string {
 		return "no " + r.By.Title
 	case r.By.OfSamples && slices.ContainsFunc(runs, func(run *Run) bool { return run.Unmixed }):
 		return "the chains of its samples do not mix"
-	case s.basis(r.By) == "":
+	case s.listBases(r.By) == nil:
 		return "its rows have no checksum"
 	case r.By.Key == LossKey:
 		return "it has another loss, other rows or another split"

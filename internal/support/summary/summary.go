@@ -91,7 +91,8 @@ func New(s Source) *Run {
 	return r
 }
 
-// identifyData returns [Run.Data]. The settings and the seed of a toy distribution determine its rows.
+// identifyData returns [Run.Data]. The settings and the seed of a toy distribution determine its rows. Those for early stopping are
+// drawn in addition, and neither they nor their number enter a figure.
 func identifyData(s Source) string {
 	if s.Checksum != "" {
 		return hashText(s.Checksum)
@@ -101,6 +102,7 @@ func identifyData(s Source) string {
 	}
 	settings := maps.Clone(s.Settings)
 	settings["data.seed"] = cmp.Or(settings["data.seed"], settings["seed"])
+	delete(settings, "data.validation_fraction")
 	return hashSettings(settings, "data.")
 }
 

@@ -37,6 +37,7 @@ func TestWhichRunsHaveTheSameData(t *testing.T) {
 		"a file without a checksum":    identify("", "data.path=d.npy") == "",
 		"a toy with two seeds":         identify("", "seed=1") != identify("", "seed=2"),
 		"a toy with a seed of its own": identify("", "seed=1") == identify("", "seed=2", "data.seed=1"),
+		"a toy with rows to stop by":   identify("", "seed=1") == identify("", "seed=1", "data.validation_fraction=0.5"),
 		"two toys":                     identify("", "seed=1") != identify("", "seed=1", "data.dataset=ring"),
 	} {
 		if !holds {
@@ -96,5 +97,24 @@ func TestWhatIsNotComparableIsNotRanked(t *testing.T) {
 	}
 	if best, found := Rank([]*Setting{seeds("a", "a", 1), seeds("b", "b", 2)}, nll).Best(); found {
 		t.Errorf("%s wins on rows of its own", best.Name)
+	}
+}
+
+func TestSettingsWithFailedSeedsComeLast(t *testing.T) {
+	for name, splits := range map[string]string{"one split": "aaa", "a split for each seed": "abc"} {
+		setting := func(values ...float64) *Setting { // The seeds after these have failed.
+			var runs []*Run
+			for i, rows := range splits {
+				if runs = append(runs, New(Source{State: "failed"})); i < len(values) {
+					runs[i] = seeds("", string(rows), values[i]).Runs[0]
+				}
+			}
+			return NewSetting("", runs...)
+		}
+		one, two, otherTwo, complete := setting(0), setting(1, 1), setting(2, 2), setting(7, 8, 9)
+		r := Rank([]*Setting{one, otherTwo, two, complete}, nll)
+		if complete.Rank != 1 || two.Rank != 2 || otherTwo.Rank != 3 || one.Rank != 4 || r.Lead != nil {
+			t.Errorf("%s: ranks %d, %d, %d, %d with the lead %+v, want 1 to 4 and none", name, complete.Rank, two.Rank, otherTwo.Rank, one.Rank, r.Lead)
+		}
 	}
 }
