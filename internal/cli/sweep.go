@@ -29,6 +29,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/internal/training/display"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -248,6 +249,7 @@ func (f *sweepFlags) run(cmd *cobra.Command, file string) error {
 func (f *sweepFlags) localOptions(cmd *cobra.Command, file string, parallel int) runs.Options {
 	stderr := cmd.ErrOrStderr()
 	opts := runs.Options{Version: replica.Version(), Backend: f.backend.options(stderr), Replicas: max(1, f.replicas), Spawn: runs.SpawnGoroutine, Events: console.ListenerOf(cmd).Feed}
+	opts.Cores = max(1, backend.Cores()/parallel)
 	opts.Command = []string{"coordinator", "sweep", file}
 	for _, s := range f.sets {
 		opts.Command = append(opts.Command, "--set", s)

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -12,6 +13,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
+	"github.com/kelvin-ebm/kelvin/internal/training/layout"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
 // This file writes the winner of a sweep as an experiment.
@@ -66,7 +69,8 @@ func (p *Plan) restate(t *Trial, trained *experiment.Config) *experiment.Config 
 		}
 		cfg = p.withKeptExports(cfg)
 		built, err := model.Build(cfg.Clone(), nil, nil) // It replaces values such as auto, as in the run.
-		if err != nil {
+		// A run by itself has all cores.
+		if err != nil || layout.ChooseThreads(context.Background(), built, backend.Cores()) != nil {
 			return nil
 		}
 		differences, err := experiment.Differences([]*experiment.Config{built.Config, trained})

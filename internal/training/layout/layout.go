@@ -120,7 +120,9 @@ func Build(ctx context.Context, on Machines, build func(model.Division) (*model.
 	}
 	if err == nil {
 		model.SetLayoutNote(m, choice.Note)
-		err = chooseThreads(ctx, m, on)
+	}
+	if err == nil && on.Cards == 0 {
+		err = ChooseThreads(ctx, m, on.Cores)
 	}
 	return m, choice, err
 }

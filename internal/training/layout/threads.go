@@ -13,12 +13,11 @@ import (
 // millisecond, which is long beside the time in which threads wake each other.
 const minWorkOfThread = 5e6
 
-// chooseThreads sets backend.threads of a new model that trains on the CPU of this machine. The shards share the cores, and not the replicas
-// that hold them, so that the bits of given shards do not depend on the replicas.
-func chooseThreads(ctx context.Context, m *model.Model, on Machines) error {
+// ChooseThreads sets backend.threads of a new model that trains on so many cores, unless its user has. The shards share the cores, and not
+// the replicas that hold them, so that the bits of given shards do not depend on the replicas. It fails if the network cannot be built.
+func ChooseThreads(ctx context.Context, m *model.Model, cores int) error {
 	cfg, shards := m.Config, m.Layout()
-	cores := on.Cores / shards.NumShards()
-	if on.Cards > 0 || cores <= backend.DefaultConfig().Threads || !experiment.LeavesThreadsOpen(cfg) {
+	if cores /= shards.NumShards(); cores <= backend.DefaultConfig().Threads || !experiment.LeavesThreadsOpen(cfg) {
 		return nil
 	}
 	work, err := model.CountWork(ctx, m)
