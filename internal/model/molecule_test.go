@@ -123,7 +123,6 @@ func TestWhichFramesAndOptionsGetInternalCoordinates(t *testing.T) {
 	for option, want := range map[string]bool{
 		"seed=1": true, "tempering.rungs=1": true, "sampler.kind=hmc": true, "loss.kind=persistent_cd": true, "loss.kind=score_matching": true,
 		"tempering.reference=gaussian": false, "model.base=gaussian": false, "model.subspace=false": false, "loss.data_noise=0.01": false,
-		"loss.kind=energy_matching": false,
 	} {
 		m, err := buildBeads(t, 1, option)
 		if err != nil {
@@ -135,6 +134,12 @@ func TestWhichFramesAndOptionsGetInternalCoordinates(t *testing.T) {
 	}
 	if m, err := buildBeads(t, 5); err != nil || model.IsMolecule(m) || m.Config.Tempering.Rungs <= 3 {
 		t.Errorf("frames with a loose bond do not get the ladder of other systems, or %v", err)
+	}
+	if _, err := buildBeads(t, 1, "loss.kind=energy_matching"); err == nil || !strings.Contains(err.Error(), "model.subspace: loss.kind") {
+		t.Errorf("energy matching in the subspace of aligned frames gives %v", err)
+	}
+	if m, err := buildBeads(t, 1, "loss.kind=energy_matching", "model.subspace=false"); err != nil || model.IsMolecule(m) {
+		t.Errorf("energy matching without the subspace gets internal coordinates, or %v", err)
 	}
 	if _, err := buildBeads(t, 0); err == nil || !strings.Contains(err.Error(), "have the same distance in all frames") {
 		t.Errorf("a rigid bond gives %v", err)
