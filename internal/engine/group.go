@@ -125,7 +125,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		var chains *explore.Chains
 		if p.held[i] {
 			chains = g.newChains(place, spec.Pool/layout.Split)
-			chains.StatesStay = spec.Batch > 0 && g.alone && spec.noisy() == nil
+			chains.StatesStay = g.keepsStatesOnDevice()
 		}
 		g.shards = append(g.shards, chains)
 	}
@@ -133,6 +133,13 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		g.setReference(*spec.Reference)
 	}
 	return g, nil
+}
+
+// keepsStatesOnDevice reports whether the scans should not bring their states to the host. One shard learns from them on its device. On noise
+// levels the host reads them once in a step, which only for small ones takes longer than bringing them and their candidates in every scan.
+func (g *group) keepsStatesOnDevice() bool {
+	const maxSmall = 1 << 16
+	return g.spec.Batch > 0 && g.alone && (g.spec.noisy() == nil || g.spec.rows()*g.spec.dim() > maxSmall)
 }
 
 // newChains returns the chains of a place, with the given number of columns of the replay buffer.

@@ -34,7 +34,7 @@ def launches(thunks: str, hlo: str) -> int:
             if len(set(trips)) != 1 or len(trips) != hlo.count(" while("):
                 raise CompileError(f"loops of unknown or different lengths, {trips}: launches cannot be counted")
             loops.append(len(indent))
-        elif kind not in ("Sequential", "CommandBuffer"):
+        elif kind not in ("Sequential", "CommandBuffer", "DynamicSliceFusion"):  # Their parts follow.
             total += trips[0] ** len(loops) if loops else 1
     return total
 
