@@ -64,7 +64,7 @@ func (r conditionalRecipe) samplesFigure(samples *model.Samples, step int) (*plo
 func (r conditionalRecipe) ownFigures(ev *evaluate.Evaluation) (figures []ownFigure) {
 	if examples := evaluate.Examples(ev); examples != nil {
 		caption := "Samples for the contexts of some held-out rows, and in blue the value that was observed there."
-		figures = append(figures, ownFigure{"contexts.png", caption, func() (*plots.Figure, error) { return r.examplesFigure(examples, ev.Step) }})
+		figures = append(figures, ownFigure{contextsFile, caption, func() (*plots.Figure, error) { return r.examplesFigure(examples, ev.Step) }})
 	}
 	if levels, covered := evaluate.CoverageCurve(ev, r.model.Data.Dim); levels != nil {
 		caption := "The share of the held-out values in central intervals. Below the diagonal the intervals are too narrow."

@@ -70,11 +70,12 @@ func (as images) shades(rows []float64, lo, hi float64) *dashboard.Images {
 	return greys(as.pixels(rows), as.channels, as.height, as.width, lo, hi)
 }
 
-func (r Reporter) imagesFigure(as images, x []float64, labels []int32, title, subtitle string) (*plots.Figure, error) {
+// imagesFigure draws states x [n·dim] as images, and withRows beside held-out rows. labels are those of the states, and may be nil.
+func (r Reporter) imagesFigure(as images, x []float64, labels []int32, title, subtitle string, withRows bool) (*plots.Figure, error) {
 	o := as.sheet(title, subtitle)
 	o.Lo, o.Hi = subset.RangeOf(r.Data, as.pixels)
 	count := min(64, len(x)/r.Data.Dim)
-	if r.Test.N() == 0 {
+	if r.Test.N() == 0 || !withRows {
 		return plots.SampleSheet(o, plots.Sheet{Name: "model", Images: as.pixels(x[:count*r.Data.Dim])})
 	}
 	count = min(count, r.Test.N())

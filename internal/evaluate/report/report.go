@@ -49,6 +49,9 @@ func Write(ctx context.Context, dir string, info runlog.RunInfo, m *model.Model,
 		if figures, err = r.saveFigures(dir, figures, ev); err != nil {
 			return err
 		}
+		if figures, err = r.omitSingleRows(figures, ev); err != nil {
+			return err
+		}
 		if undrawn != nil {
 			ev.Notes = append(ev.Notes, undrawn.Error())
 		} else if section.Title != "" {
@@ -90,10 +93,10 @@ func (r Reporter) planFigures(dir string, t engine.Learner, ev *evaluate.Evaluat
 	}
 	kinds := r.FigureKinds()
 	if slices.Contains(kinds, "samples") && ev.States() != nil {
-		add("samples.png", "Held-out data and samples of the model.", true, func() (*plots.Figure, error) { return r.SamplesFigure(ev.States(), t.Step()) })
+		add(samplesFile, "Held-out data and samples of the model.", true, func() (*plots.Figure, error) { return r.SamplesFigure(ev.States(), t.Step()) })
 	}
 	if slices.Contains(kinds, "samples") && evaluate.BufferStates(ev) != nil {
-		add("buffer.png", "Held-out data and states of the replay buffer.", true, func() (*plots.Figure, error) { return r.bufferFigure(evaluate.BufferStates(ev), t.Step()) })
+		add(bufferFile, "Held-out data and states of the replay buffer.", true, func() (*plots.Figure, error) { return r.bufferFigure(evaluate.BufferStates(ev), t.Step()) })
 	}
 	for _, f := range r.recipe().ownFigures(ev) {
 		add(f.file, f.caption, true, f.draw)
@@ -114,7 +117,7 @@ func (r Reporter) planFigures(dir string, t engine.Learner, ev *evaluate.Evaluat
 	figures = slices.Insert(figures, min(1, len(figures)), plots.ReportFigure{Title: gif, Caption: "The landscape forming, with the chains of the target rung."})
 
 	// A slice shows little of a model in more dimensions, so its samples come first.
-	if i := slices.IndexFunc(figures, func(f plots.ReportFigure) bool { return f.Title == "samples.png" }); i > 0 && r.Data.Dim > 2 {
+	if i := slices.IndexFunc(figures, func(f plots.ReportFigure) bool { return f.Title == samplesFile }); i > 0 && r.Data.Dim > 2 {
 		figures = slices.Concat(figures[i:i+1], figures[:i], figures[i+1:])
 	}
 	return figures

@@ -123,7 +123,7 @@ func (r Reporter) besideData(what string, samples *model.Samples, step int) (*pl
 		if samples.Tempering == nil && samples.Chains > 0 { // without swaps, later states of a chain look like its first
 			x = x[:min(len(x), samples.Chains*r.Data.Dim)]
 		}
-		return r.imagesFigure(as, x, samples.Labels, title, subtitle)
+		return r.imagesFigure(as, x, samples.Labels, title, subtitle, true)
 	}
 	return r.recipe().picture(subset.Shown(r.Test, ShownPoints, r.Config.Seed), firstPoints(x, r.Data.Dim), plots.SamplesOptions{Title: title, Subtitle: subtitle})
 }
