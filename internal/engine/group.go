@@ -125,7 +125,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		var chains *explore.Chains
 		if p.held[i] {
 			chains = g.newChains(place, spec.Pool/layout.Split)
-			chains.StatesStay = g.keepsStatesOnDevice()
+			chains.StatesStay = cfg.driven || g.keepsStatesOnDevice() // Driven chains read only their negatives.
 		}
 		g.shards = append(g.shards, chains)
 	}
