@@ -203,10 +203,11 @@ func (sm Sampler) LogZConfig(w Snapshot, seed uint64) (engine.SamplerConfig, err
 }
 
 // CompileLadderAhead lets the cores of a machine with a GPU compile the ladder that will evaluate a training, while that runs. It does nothing
-// for a model whose evaluation depends on what the training gives, such as a blend.
+// for a model whose evaluation depends on what the training gives, such as a blend, or divides its ladders into shards.
 func (sm Sampler) CompileLadderAhead(b *backend.Backend, t *engine.Trainer) error {
 	m := sm.model
-	if b.Kind() != backend.CUDA || m.Kind() != Plain && m.Kind() != Noise || m.Config.Model.Blend || SampledRungs(m) < 2 || m.chains.Spec.Past {
+	hasKnownLadder := (m.Kind() == Plain || m.Kind() == Noise) && !m.Config.Model.Blend && SampledRungs(m) > 1 && !m.chains.Spec.Past
+	if b.Kind() != backend.CUDA || !hasKnownLadder || m.Layout().NumShards() > 1 {
 		return nil
 	}
 	w, err := SnapshotOf(t)

@@ -199,7 +199,7 @@ func TestFlagsAreAddedOnlyWhereTheyAreSafe(t *testing.T) {
 	}
 	pinned := Plugin{Kind: CPU, Size: Wheels()[0].LibrarySize}
 	pinnedCUDA := Plugin{Kind: CUDA, Path: cuda.Path, Size: Wheels()[1].LibrarySize}
-	cores := " --xla_gpu_force_compilation_parallelism=" + strconv.Itoa(Cores())
+	forAll := " --xla_disable_hlo_passes=triton-softmax-rewriter --xla_gpu_force_compilation_parallelism=" + strconv.Itoa(Cores())
 	for _, tc := range []struct {
 		name   string
 		user   string
@@ -211,9 +211,9 @@ func TestFlagsAreAddedOnlyWhereTheyAreSafe(t *testing.T) {
 		{"pinned plugin, AVX2", "", pinned, false, "--xla_cpu_multi_thread_eigen=false"},
 		{"unknown plugin", "", Plugin{Kind: CPU, Size: 5}, true, ""},
 		{"the user's flags stay as they are", "--xla_dump_to=x", pinned, true, "--xla_dump_to=x"},
-		{"CUDA", "", cuda, true, "--xla_gpu_deterministic_ops=true" + cores + " --xla_gpu_cuda_data_dir=" + data},
-		{"the pinned plugin for CUDA", "", pinnedCUDA, true, "--xla_gpu_deterministic_ops=true --xla_gpu_enable_triton_gemm=false" + cores + " --xla_gpu_cuda_data_dir=" + data},
-		{"CUDA, the user's choice", "--xla_gpu_deterministic_ops=false --xla_gpu_cuda_data_dir=/c", cuda, false, "--xla_gpu_deterministic_ops=false --xla_gpu_cuda_data_dir=/c" + cores},
+		{"CUDA", "", cuda, true, "--xla_gpu_deterministic_ops=true" + forAll + " --xla_gpu_cuda_data_dir=" + data},
+		{"the pinned plugin for CUDA", "", pinnedCUDA, true, "--xla_gpu_deterministic_ops=true --xla_gpu_enable_triton_gemm=false" + forAll + " --xla_gpu_cuda_data_dir=" + data},
+		{"CUDA, the user's choice", "--xla_gpu_deterministic_ops=false --xla_gpu_cuda_data_dir=/c", cuda, false, "--xla_gpu_deterministic_ops=false --xla_gpu_cuda_data_dir=/c" + forAll},
 	} {
 		got := xlaFlags(tc.user, tc.plugin, tc.avx512)
 		if got = strings.ReplaceAll(got, filepath.Join(dir, "jax_plugins", "xla_cuda13", "..", ".."), dir); got != tc.want {
