@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/integrators"
 )
@@ -104,25 +105,17 @@ func measureDivergence(samples, rows []float64, dim int) float64 {
 	for i := range n {
 		sample := samples[i*dim:][:dim]
 		for j := range ofRows {
-			square := sumSquaredDifferences(sample, rows[j*dim:])
+			square := sampling.SquaredDistance(sample, rows[j*dim:])
 			toRows[i].add(square)
 			ofRows[j].add(square)
 		}
 		for j := range i {
-			square := sumSquaredDifferences(sample, samples[j*dim:])
+			square := sampling.SquaredDistance(sample, samples[j*dim:])
 			toSamples[i].add(square)
 			toSamples[j].add(square)
 		}
 	}
 	return averageLogs(toRows) + averageLogs(ofRows) - averageLogs(toSamples)
-}
-
-// sumSquaredDifferences compares a with the beginning of b.
-func sumSquaredDifferences(a, b []float64) (sum float64) {
-	for i, v := range b[:len(a)] {
-		sum += float64((a[i] - v) * (a[i] - v))
-	}
-	return sum
 }
 
 // nearestSquares has the smallest squared distances of a point so far, ascending.

@@ -6,6 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/spatial/r3"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 )
 
@@ -35,8 +36,8 @@ func FindSplits(n, dim int, read func(i int) []float64, ofPotential *domain.Doma
 	tree := newTree(connectAtoms(frames, dim, measureMedianDeviation))
 	for place := firstBond; place < len(tree.atoms); place++ {
 		a, b := tree.atoms[place], tree.atoms[tree.parents[place]]
-		if lengths := measureDistances(frames, dim, a, b); measureMedianDeviation(lengths) <= maxBondSpread*measureMedian(lengths) {
-			splits = append(splits, SplitBond{First: min(a, b), Second: max(a, b), Usual: measureMedian(lengths)})
+		if lengths := measureDistances(frames, dim, a, b); measureMedianDeviation(lengths) <= maxBondSpread*stats.Median(lengths) {
+			splits = append(splits, SplitBond{First: min(a, b), Second: max(a, b), Usual: stats.Median(lengths)})
 		}
 	}
 	for i := range n {
@@ -56,16 +57,12 @@ func FindSplits(n, dim int, read func(i int) []float64, ofPotential *domain.Doma
 	return slices.DeleteFunc(splits, func(s SplitBond) bool { return s.Frames == nil || math.IsNaN(s.Usual) })
 }
 
-func measureMedian(values []float64) float64 {
-	return slices.Sorted(slices.Values(values))[len(values)/2]
-}
-
 // measureMedianDeviation is the standard deviation of normal values, and ignores outliers.
 func measureMedianDeviation(values []float64) float64 {
 	const ofNormal = 0.6745
-	median, deviations := measureMedian(values), make([]float64, len(values))
+	median, deviations := stats.Median(values), make([]float64, len(values))
 	for i, v := range values {
 		deviations[i] = math.Abs(v - median)
 	}
-	return measureMedian(deviations) / ofNormal
+	return stats.Median(deviations) / ofNormal
 }
