@@ -10,11 +10,11 @@ import (
 
 // sameNames reports whether two lines have the same cells in any order and case, apart from empty ones.
 func sameNames(a, b []string) bool {
-	return slices.Equal(slices.Sorted(slices.Values(lowered(a))), slices.Sorted(slices.Values(lowered(b))))
+	return slices.Equal(slices.Sorted(slices.Values(lowerCells(a))), slices.Sorted(slices.Values(lowerCells(b))))
 }
 
-// lowered returns the cells that are not empty, tidy and in lower case.
-func lowered(cells []string) (out []string) {
+// lowerCells returns the cells that are not empty, tidy and in lower case.
+func lowerCells(cells []string) (out []string) {
 	for _, cell := range cells {
 		if cell = tidy(cell); cell != "" {
 			out = append(out, strings.ToLower(cell))
@@ -39,7 +39,7 @@ func (t *reader) findHeadLines(h *head, records []record) (lines headLines) {
 	end := max(0, slices.IndexFunc(records, func(r record) bool { return r.line >= h.first }))
 	for _, r := range slices.Concat(t.skippedLines, records[max(0, end-maxTitleLines):end]) {
 		isNames := r.line == h.line
-		if cells := lowered(r.fields); r.marked && !isNames || !isForeign(r, h.sample) || !isNames && isNumeric(cells[0]) {
+		if cells := lowerCells(r.fields); r.marked && !isNames || !isForeign(r, h.sample) || !isNames && isNumeric(cells[0]) {
 			continue
 		} else if isNames {
 			lines.names = r.fields
@@ -82,7 +82,8 @@ func (b *rows) repeatsHead(fields []string, line func() int) (bool, error) {
 	if first := tidy(fields[firstFilled(fields)]); !lines.begins[strings.ToLower(first)] {
 		return false, nil
 	}
-	isLine := func(cells []string) bool { return slices.Equal(lowered(cells), lowered(fields)) }
+	lower := lowerCells(fields)
+	isLine := func(cells []string) bool { return slices.Equal(lowerCells(cells), lower) }
 	switch {
 	case isLine(lines.names):
 		b.note("line %d has the names of the columns again: left out", line())
@@ -114,7 +115,7 @@ func (b *rows) adviseOnLine(fault *refusal, fields []string, line int) *refusal 
 		}
 	}
 	isAllWords := len(words) == numeric && allDiffer(record{fields: words})
-	isTitle := slices.ContainsFunc(b.head.lines.others, func(cells []string) bool { return lowered(cells)[0] == lowered(fields)[0] })
+	isTitle := slices.ContainsFunc(b.head.lines.others, func(cells []string) bool { return lowerCells(cells)[0] == lowerCells(fields)[0] })
 	asNames := ""
 	if isAllWords && b.n < maxTitleLines {
 		asNames = fmt.Sprintf("if this line has the names of the columns, data.skip: %d leaves out those above it", line-1)

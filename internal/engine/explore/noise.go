@@ -163,8 +163,7 @@ func (c *NoiseChains) Propose(scan uint64, partners []float32, from []int32) (f 
 	var found []*tensors.Tensor
 	defer func() { backend.Release(found...) }()
 	for i := range c.blockLen {
-		isStale := c.weightsOf != c.version() || !slices.Equal(c.sigmasOf, c.betas)
-		out, err := c.device.Run(c.call(scan, i, isStale, partners, from))
+		out, err := c.device.Run(c.call(scan, i, c.isStale(), partners, from))
 		if err != nil {
 			return Found{}, nil, err
 		}

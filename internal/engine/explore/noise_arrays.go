@@ -9,10 +9,15 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
+// isStale reports whether the values that the chains keep are those of other weights or other noise levels.
+func (c *NoiseChains) isStale() bool {
+	return c.weightsOf != c.version() || !slices.Equal(c.sigmasOf, c.betas)
+}
+
 // Arrays copies to the host what the chains keep besides their states: E [rows], ∇E and κ [rows·dim] and, with candidates, the states that
 // Settle may take with the same three. It returns nil for nil chains, and if the next scan will compute the values again.
 func (c *NoiseChains) Arrays(candidates bool) (arrays [][]float32, err error) {
-	if c == nil || c.weightsOf != c.version() || !slices.Equal(c.sigmasOf, c.betas) {
+	if c == nil || c.isStale() {
 		return nil, nil
 	}
 	kept := c.current[1:]

@@ -49,11 +49,11 @@ func (c *Chains) states(candidates bool) []programs.Program {
 	if candidates {
 		names, in = append(names, candidatePrefix+"live"), append(in, programs.Kept(candidatePrefix+"live", &c.noise.candidate[0]))
 	}
-	return []programs.Program{programs.New("states", c.of, in, flattening(names))}
+	return []programs.Program{programs.New("states", c.of, in, flattenInputs(names))}
 }
 
-// flattening returns the graph that gives the named inputs as vectors.
-func flattening(names []string) func(programs.Nodes) []*Node {
+// flattenInputs returns the graph that gives the named inputs as vectors.
+func flattenInputs(names []string) func(programs.Nodes) []*Node {
 	return func(n programs.Nodes) (out []*Node) {
 		for _, name := range names {
 			out = append(out, Reshape(n[name], -1))
@@ -104,7 +104,7 @@ func (c *Chains) readTogether(found []*tensors.Tensor, candidates bool) (blocks 
 		names[i] = "block" + strconv.Itoa(i)
 		in[i] = programs.Kept(names[i], &found[i])
 	}
-	results := []programs.Program{programs.New("results", c.of, in, flattening(names))}
+	results := []programs.Program{programs.New("results", c.of, in, flattenInputs(names))}
 	all, err := c.device.Read(programs.Joined(slices.Concat(results, c.states(candidates))...))
 	if err != nil {
 		return nil, err

@@ -60,15 +60,15 @@ func (d *Descent) probe(x []float32) (energy, gradient []float32, err error) {
 		}
 		device, theta = ofChains, programs.Brought("theta", weights, d.Size)
 	}
-	both, err := device.Read(d.probing(theta, x, n))
+	both, err := device.Read(d.describeProbe(theta, x, n))
 	if err != nil {
 		return nil, nil, err
 	}
 	return both[:n], both[n:], nil
 }
 
-// probing returns the program of [Descent.probe] for so many points; x may be nil if it is only compiled.
-func (d *Descent) probing(theta programs.Input, x []float32, points int) programs.Program {
+// describeProbe returns the program of [Descent.probe] for so many points; x may be nil if it is only compiled.
+func (d *Descent) describeProbe(theta programs.Input, x []float32, points int) programs.Program {
 	in := append(programs.Theta(d.Network, theta), programs.Brought("x", x, points, d.Network.Dim()))
 	return programs.New("probe", d.of, in, func(n programs.Nodes) []*Node {
 		energy, gradient := models.EnergyAndGrad(models.At(d.Network.(models.Energy), n.Weights(d.Network)), n["x"])
@@ -79,7 +79,7 @@ func (d *Descent) probing(theta programs.Input, x []float32, points int) program
 // PrepareAhead compiles the program of [Descent.Prepare] in the background, if it has one.
 func (d *Descent) PrepareAhead() {
 	if d.Regularisation != nil && d.evaluating().Backend == d.Device.Backend {
-		d.Device.Ahead(d.probing(programs.Kept("theta", &d.Theta), nil, d.Regularisation.NumProbes()))
+		d.Device.Ahead(d.describeProbe(programs.Kept("theta", &d.Theta), nil, d.Regularisation.NumProbes()))
 	}
 }
 
