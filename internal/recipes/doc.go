@@ -1,0 +1,2 @@
+// Package recipes decides the defaults of an experiment.
+package recipes
