@@ -19,6 +19,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 )
 
 // content has every experiment in this folder with the files that it reads, and the attributions of the data.
@@ -88,7 +89,7 @@ func Files(name string) (map[string][]byte, error) {
 		return nil, err
 	}
 	file := strings.TrimPrefix(strings.TrimSuffix(filepath.ToSlash(name), ".yaml"), "examples/") + ".yaml"
-	cfg, err := experiment.Parse(file, text, nil)
+	cfg, err := recipes.Parse(file, text, nil)
 	if err != nil {
 		return nil, err
 	}

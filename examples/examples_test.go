@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 )
 
 // The program contains every experiment of this folder, byte for byte, with all files that it reads.
@@ -37,7 +37,7 @@ func TestEveryExampleIsEmbedded(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		if _, err := experiment.Load(written[0], nil); err != nil {
+		if _, err := recipes.Load(written[0], nil); err != nil {
 			t.Errorf("%s, as it is written: %v", name, err)
 		}
 		for _, file := range written {

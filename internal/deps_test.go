@@ -28,7 +28,7 @@ var floors = []string{
 	"cmd", "internal/cli",
 	"doors",
 	"internal/cluster", "internal/runs", "internal/coordinator", "internal/replica", "internal/training", "internal/evaluate",
-	"internal/model", "internal/sampling", "internal/experiment", "internal/engine", "internal/energy", "internal/fit",
+	"internal/model", "internal/sampling", "internal/recipes", "internal/experiment", "internal/engine", "internal/energy", "internal/fit",
 	"parts",
 	"internal/data", "internal/compute", "internal/support",
 }
@@ -58,7 +58,7 @@ var only = map[string][]string{
 	"github.com/gomlx/compute":         {"internal/model/exporter", "pkg/backend", "internal/compute"},
 	"github.com/gomlx/go-xla":          {"pkg/backend"},
 	"github.com/spf13/cobra":           {"cmd", "internal/cli"},
-	"github.com/goccy/go-yaml":         {"internal/cli", "internal/experiment"},
+	"github.com/goccy/go-yaml":         {"internal/cli", "internal/recipes", "internal/experiment"},
 	"github.com/parquet-go/parquet-go": {"pkg/datasets", "pkg/runlog"},
 	"gonum.org/v1/plot":                {"pkg/plots"},
 	"github.com/vbauerster/mpb":        {"internal/training/display", "internal/support/notice"},
@@ -69,7 +69,7 @@ var only = map[string][]string{
 	"github.com/prometheus":            {"internal/coordinator/server"},
 	"k8s.io/client-go":                 {"internal/cluster/kube"},
 	"golang.org/x/text":                {"internal/support/usertext"},
-	"internal/compute/imported":        {"internal/model", "internal/experiment", "internal/energy/probes", "internal/energy/terms", "pkg/models"},
+	"internal/compute/imported":        {"internal/model", "internal/recipes/measure", "internal/experiment", "internal/energy/probes", "internal/energy/terms", "pkg/models"},
 	"internal/data/tables":             {"pkg/datasets"},
 }
 
@@ -130,7 +130,7 @@ func TestImportsRunDownwards(t *testing.T) {
 			if within(other, "internal/testing") {
 				t.Errorf("%s imports %s, which is for tests", name, other)
 			}
-			if slices.Contains(never[name], other) {
+			if slices.Contains(never[name], other) || name == "internal/experiment" && within(other, "internal/energy", "internal/fit") {
 				t.Errorf("%s imports %s, which it is to do without", name, other)
 			}
 		}

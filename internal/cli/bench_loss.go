@@ -9,8 +9,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/bench"
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -39,7 +39,7 @@ replay buffer. --set changes any of its keys.`,
 			if !slices.Contains(losses.KindNames(), result.Loss) {
 				return console.FlagErrorf("--loss", "%q, want one of %s", result.Loss, strings.Join(losses.KindNames(), ", "))
 			}
-			cfg, err := experiment.Parse("bench.yaml", []byte(result.Experiment(b.kind)), *sets)
+			cfg, err := recipes.Parse("bench.yaml", []byte(result.Experiment(b.kind)), *sets)
 			if err != nil {
 				return console.UsageError{Err: err}
 			}

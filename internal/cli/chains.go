@@ -20,8 +20,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
@@ -29,6 +29,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/training/ownloop"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -105,15 +106,15 @@ type chainsParam struct {
 
 func (s *chainsSession) run() (err error) {
 	process.LimitLargeGarbage()
-	cfg, err := experiment.Load(s.file, nil)
+	cfg, err := recipes.Load(s.file, nil)
 	if err != nil {
 		return console.AsUsage(err)
 	}
 	if err := s.backend.override(cfg); err != nil {
 		return err
 	}
-	cfg = cfg.ForWarmStart("gaussian") // A loop may have trained its network on that base already.
-	cfg = cfg.ForOwnLoop(cfg.Model.Base == "flat")
+	cfg = recipes.WithStart(cfg, "gaussian", datasets.Affine{}) // A loop may have trained its network on that base already.
+	cfg = recipes.WithOwnLoop(cfg, cfg.Model.Base == "flat")
 	if cfg.Model.Blend {
 		return console.UsageErrorf("model.blend: true, but the chains of a loop sample the network that it trains: leave the key out")
 	}
@@ -379,7 +380,7 @@ func (s *chainsSession) writeRun(dir string, sets []string) error {
 	if s.chains.Steps() == 0 {
 		return console.UsageErrorf("the chains have made no step, and a run needs at least one")
 	}
-	cfg, err := experiment.Load(s.file, append(sets, fmt.Sprintf("train.steps=%d", s.chains.Steps())))
+	cfg, err := recipes.Load(s.file, append(sets, fmt.Sprintf("train.steps=%d", s.chains.Steps())))
 	if err != nil {
 		return console.AsUsage(err)
 	}

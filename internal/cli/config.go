@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cli/reference"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 )
 
 func newConfigCommand() *cobra.Command {
@@ -101,7 +102,7 @@ put this line at the top of the file:
 		Example: "  coordinator config schema > kelvin.schema.json",
 		Args:    console.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			schema, err := experiment.Schema()
+			schema, err := experiment.Schema(recipes.Resolve(&experiment.Config{}))
 			if err != nil {
 				return err
 			}

@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -142,7 +143,7 @@ func dataOf(cmd console.Call, path string, sets []string) (*experiment.Config, e
 // parseDataSection returns an experiment with the data section for a file of a kind in a folder. It opens no file.
 func parseDataSection(kind, folder, name string, sets []string) (*experiment.Config, error) {
 	text := fmt.Sprintf("data: {dataset: %s, path: %s}\ntrain: {steps: 1}\n", kind, strconv.Quote(name))
-	cfg, err := experiment.Parse(filepath.Join(folder, "data.yaml"), []byte(text), sets)
+	cfg, err := recipes.Parse(filepath.Join(folder, "data.yaml"), []byte(text), sets)
 	if err != nil {
 		return nil, console.UsageError{Err: err}
 	}

@@ -10,7 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/examples"
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -42,7 +42,7 @@ rungs of their ladder. You can watch this on a page in the browser, and the run'
 		if err != nil {
 			return err
 		}
-		cfg, err := experiment.Parse("demo.yaml", text, append(demoSettings, *sets...))
+		cfg, err := recipes.Parse("demo.yaml", text, append(demoSettings, *sets...))
 		if err != nil {
 			return console.UsageError{Err: err}
 		}

@@ -22,7 +22,7 @@ type storedDigests struct {
 // digestKinds returns a small training of each recipe, and of the losses and optimizers that have defaults of their own.
 func digestKinds() []runKind {
 	var kinds []runKind
-	for _, r := range recipes {
+	for _, r := range recipeCases {
 		kinds = append(kinds, r.runKind)
 	}
 	for _, section := range []string{"loss: {kind: contrastive_divergence}", "loss: {kind: denoising_score_matching}", "optimizer: {kind: soap}"} {

@@ -148,7 +148,7 @@ func TestReplicasEvaluateAndSampleEveryRecipe(t *testing.T) {
 		{name: "rungs that adapt", format: "npz", cells: 16, noise: 0.15, steps: 10,
 			experiment: "model: {hidden: [8]}\ntempering: {path: noise, covariance: separable, sigma_min: 0.03, rungs: 3, chains: 16}"},
 	}
-	for _, r := range recipes {
+	for _, r := range recipeCases {
 		kinds = append(kinds, r.runKind)
 	}
 	for _, kind := range kinds {

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs/inputs"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
@@ -127,7 +127,7 @@ func addExperiment(read *inputs.Set, path string) {
 	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() || !console.IsExperiment(path) { // a pipe can be read only once
 		return
 	}
-	if cfg, err := experiment.Load(path, nil); err == nil {
+	if cfg, err := recipes.Load(path, nil); err == nil {
 		read.AddExperiment(cfg)
 	}
 }

@@ -15,7 +15,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/energy/probes"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/runs/unused"
@@ -148,7 +148,7 @@ func (r *probeRequest) gradients(b *backend.Backend, batch []datasets.Array) ([]
 // writeRows writes examples for the export of a conditional network, whose inputs depend on how the categories of a table are encoded.
 func (r *probeRequest) writeRows(file string) error {
 	const maxRows = 1024
-	cfg, err := experiment.Load(file, nil)
+	cfg, err := recipes.Load(file, nil)
 	if err != nil {
 		return err
 	}

@@ -22,8 +22,8 @@ import (
 	"github.com/kelvin-ebm/kelvin"
 	"github.com/kelvin-ebm/kelvin/internal/cli/console"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testinputs"
@@ -49,7 +49,7 @@ func (r recipe) conditional() bool { return strings.Contains(r.data, "context:")
 var plainKind = runKind{name: "plain energy", format: "csv", cells: 2, noise: 0.15, data: ", standardise: true", steps: 20,
 	experiment: "model: {hidden: [8], base: gaussian}\ntempering: {rungs: 3, chains: 16}\nsampler: {steps: 2}"}
 
-var recipes = []recipe{
+var recipeCases = []recipe{
 	{plainKind, map[string]query.Code{"range": query.NoRanges, "outliers": query.NoOutlierScores, "mutants": query.NoSequences, "contacts": query.NoSequences}},
 	{runKind{name: "table", format: "csv", cells: 2, noise: 0.15, experiment: smallTable, steps: 10},
 		map[string]query.Code{"mutants": query.NoSequences, "contacts": query.NoSequences}},
@@ -400,7 +400,7 @@ func (q *questioned) askAll(t *testing.T, asked []question, refuses func(name st
 
 // interruptAfter resumes a finished run with some settings, and interrupts it at its first record after a step.
 func (r *featureRun) interruptAfter(t *testing.T, step int, fromCut *int, sets ...string) {
-	cfg, err := experiment.Load(filepath.Join(r.dir, model.ExperimentFile), sets)
+	cfg, err := recipes.Load(filepath.Join(r.dir, model.ExperimentFile), sets)
 	must(t, err)
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
@@ -419,7 +419,7 @@ func (r *featureRun) interruptAfter(t *testing.T, step int, fromCut *int, sets .
 func TestEveryQuestion(t *testing.T) {
 	testlength.Heavy(t)
 	logProb := slices.DeleteFunc(slices.Clone(questions), func(q question) bool { return q.name != "log_prob" })
-	for _, kind := range recipes {
+	for _, kind := range recipeCases {
 		t.Run(kind.name, func(t *testing.T) {
 			r := &featureRun{runKind: kind.runKind, inputs: t.TempDir(), dir: filepath.Join(t.TempDir(), "run")}
 			r.train(t)

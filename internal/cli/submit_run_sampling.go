@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
@@ -77,7 +78,7 @@ func trainedModel(ctx context.Context, c *api.Client, exp api.Experiment, asked 
 	if asked.IsConditional(cfg) {
 		return nil, console.FlagErrorf("--label", "needs a classifier for %s, which a cluster does not fit: export it, and sample the folder", exp.Name)
 	}
-	if _, err := cfg.ForSampling(asked.Set); len(asked.Set) > 0 && err != nil {
+	if _, err := recipes.OverrideSampling(cfg, asked.Set); len(asked.Set) > 0 && err != nil {
 		return nil, console.UsageError{Err: err}
 	}
 	build, err := c.Build(ctx)

@@ -20,6 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
@@ -120,7 +121,7 @@ func (s *clusterSweep) known(ctx context.Context, t *sweep.Trial, sub clustercmd
 		return nil, err
 	}
 	ours, _ := model.WithShards(t.Config, model.LayoutOf(theirs).NumShards()) // it keeps the shards that it was submitted with
-	ours.KeepDefaults(theirs)
+	recipes.KeepDefaults(ours, theirs)
 	if sub.Counted && sub.Data == nil { // Earlier versions left the counting under --dir to the replicas.
 		if err := (&remote.DataUpload{Config: theirs}).Count(); err != nil {
 			return nil, err

@@ -16,7 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cli/clustercmd"
 	"github.com/kelvin-ebm/kelvin/internal/cluster/runjob"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/owner"
@@ -215,7 +215,7 @@ func TestAHiddenTabGetsTheEndOfATraining(t *testing.T) {
 	testlength.Slow(t)
 	page := chromium.Open(t)
 	inWatchedFolder(t)
-	cfg, err := experiment.Load("watched.yaml", nil)
+	cfg, err := recipes.Load("watched.yaml", nil)
 	if err != nil {
 		t.Fatal(err)
 	}

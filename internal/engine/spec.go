@@ -186,7 +186,7 @@ func (s Spec) validateDomain() error {
 		return nil
 	case s.Space.Discrete() || s.Mixture != nil && s.Restricted == nil || s.Context > 0 || s.noisy() != nil:
 		return errors.New("a domain of the states: want a plain energy of real numbers, without a mixture or a context")
-	case !domain.Suits(s.Sampler.Kind) || s.Sampler.Mass.Adapts() || len(s.Sampler.Box)+len(s.Sampler.Clamp) > 0:
+	case !s.Sampler.FollowsDynamics() || s.Sampler.Mass.Adapts() || len(s.Sampler.Box)+len(s.Sampler.Clamp) > 0:
 		return advice.Keyf("sampler.kind", "%s on a domain of the states, want mala, hmc or langevin, without box, clamp and mass: adapt", s.Sampler.Kind)
 	}
 	return nil

@@ -125,30 +125,20 @@ func (e Evaluator) findings(ev *Evaluation) []string {
 const codeRate = "learning_rate"
 
 // describeUnusualRate returns the advice for a model that has learnt too little at a rate far from the default; the zero value at a usual
-// rate.
+// rate, and if the default is not known.
 func (e Evaluator) describeUnusualRate(ev *Evaluation) (none advice.Finding) {
 	const farFactor = 3
-	// A stored experiment does not tell how the size of its job has changed the default. That grows with the square root of a large batch,
-	// and falls for few rows, but keeps the shape of its schedule.
-	const largestUsualBatch = 512
+	const largestUsualBatch = 512 // Beyond it, a good rate grows with the square root of the batch.
 	growth := math.Sqrt(max(1, float64(e.Config.Train.Batch)/largestUsualBatch))
-	rate, usual := highestRate(e.Config.Optimizer.LR), e.Config.UsualRate()
-	mayBeDefault := haveSameShape(e.Config.Optimizer.LR, usual)
+	rate, usual := highestRate(e.Config.Optimizer.LR), e.Config.Recipe().UsualRate
 	const problem = "the learning rate of %g is far %s the default, which begins at %g, and the model has learnt too little"
 	switch {
-	case mayBeDefault && model.IsValidatedByLoss(e.Model): // A stored experiment does not tell how its rows have changed the default.
-	case rate > farFactor*growth*usual.Start:
-		return advice.Warnf(codeRate, problem, rate, "above", usual.Start).With(": use ", advice.Smaller("optimizer.lr", usual.Start).OnlyIn(advice.Train))
-	case rate < usual.Start/farFactor && !mayBeDefault && !ev.Overfitted: // A higher rate would only overfit sooner.
-		return advice.Warnf(codeRate, problem, rate, "below", usual.Start).With(": use ", advice.Larger("optimizer.lr", usual.Start).OnlyIn(advice.Train))
+	case usual > 0 && rate > farFactor*growth*usual:
+		return advice.Warnf(codeRate, problem, rate, "above", usual).With(": use ", advice.Smaller("optimizer.lr", usual).OnlyIn(advice.Train))
+	case rate < usual/farFactor && !ev.Overfitted: // A higher rate would only overfit sooner.
+		return advice.Warnf(codeRate, problem, rate, "below", usual).With(": use ", advice.Larger("optimizer.lr", usual).OnlyIn(advice.Train))
 	}
 	return none
-}
-
-// haveSameShape reports whether two schedules fall by the same factors. Constants have no shape.
-func haveSameShape(a, b schedules.Config) bool {
-	const rounding = 1e-9
-	return a.Kind != "constant" && a.Gamma == b.Gamma && math.Abs(a.End/a.Start-b.End/b.Start) < rounding
 }
 
 // highestRate returns the rate from which a schedule falls, or to which it rises.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -138,7 +138,7 @@ func TestExperimentsFollowTheirRemedies(t *testing.T) {
 		t.Fatal("no examples")
 	}
 	for _, file := range files {
-		cfg, err := experiment.Load(file, nil)
+		cfg, err := recipes.Load(file, nil)
 		if err != nil { // It is a sweep, or needs a file that its guide makes.
 			continue
 		}
@@ -155,7 +155,7 @@ func TestExperimentsFollowTheirRemedies(t *testing.T) {
 				value = cmp.Or(map[string]string{"sampler.clamp": "[-3, 3]", "train.steps": "99999"}[r.Key], "0.0001")
 			}
 			set := fmt.Sprintf("%s=%v", r.Key, value)
-			if changed, err := experiment.Load(file, []string{set}); err != nil {
+			if changed, err := recipes.Load(file, []string{set}); err != nil {
 				t.Errorf("%s: %v", file, err)
 			} else if changed.Equal(cfg) || len(changed.Notes()) > len(cfg.Notes()) {
 				t.Errorf("%s: %s has no effect: %q", file, set, changed.Notes())

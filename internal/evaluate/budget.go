@@ -51,7 +51,7 @@ func (e Evaluator) chainScans(steps int) (scans, forLogZ int) {
 	settings, chains, rungs := c.Evaluate, cost.sampleChains, model.SampledRungs(e.Model)
 	drawing := (settings.Samples + chains - 1) / chains * e.chooseGap(e.Sampler().DefaultDraw(settings.Samples).Gap)
 	measured := lengths.Longest() * max(settings.Measure, drawing)
-	if c.CheckRecipe().IsPlain { // Ladders from other starts may take as long again to agree.
+	if c.Recipe().IsPlain { // Ladders from other starts may take as long again to agree.
 		measured *= 2
 	}
 	ladderScans := settings.Scans + measured

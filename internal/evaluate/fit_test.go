@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -51,7 +51,7 @@ func builtExample(t *testing.T, name string, sets ...string) *model.Model {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cfg, err := experiment.Parse(path, text, append(sets, "backend.kind=go"))
+	cfg, err := recipes.Parse(path, text, append(sets, "backend.kind=go"))
 	if err != nil {
 		t.Fatal(err)
 	}

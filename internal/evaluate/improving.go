@@ -8,7 +8,6 @@ import (
 	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -48,7 +47,7 @@ func (e Evaluator) MeasuresLateGain(ev *Evaluation) bool {
 	switch {
 	case e.Kind() != model.Plain && e.Kind() != model.Discrete, !c.Model.FromFile() && !e.Own && !c.Train.KeepLatest:
 		return false
-	case c.Loss.Negatives() != losses.NegativesTempered && !c.CheckRecipe().IsPlain || !c.Sampler.Adjusted(), ev.Kept != nil && *ev.Kept != ev.Step:
+	case c.Loss.Negatives() != losses.NegativesTempered && !c.Recipe().IsPlain || !c.Sampler.Adjusted(), ev.Kept != nil && *ev.Kept != ev.Step:
 		return false
 	}
 	return ev.samples != nil && len(ev.samples.X) > e.Data.Dim && e.Test.N() > 1 && ev.Withheld == ""
@@ -115,7 +114,7 @@ func (e Evaluator) stillImproving(ev *Evaluation) (none advice.Finding) {
 	switch {
 	case ev.Step < e.Steps && ev.Kept != nil: // Early stopping has ended it, after a longer time without a gain.
 		return none
-	case ev.Step == e.Steps && experiment.FindSecondPhase(e.Config) > 0 && !e.Config.Train.AllSteps: // Validation has set its length.
+	case ev.Step == e.Steps && e.Config.Recipe().SecondPhase > 0 && !e.Config.Train.AllSteps: // Validation has set its length.
 		return none
 	case ev.Step < e.Steps:
 		longer = advice.Set("resume", true)
@@ -199,7 +198,7 @@ func (e Evaluator) insteadOfMoreSteps(ev *Evaluation) (r remedies) {
 		return nil
 	}
 	r.when(c.Loss.Teaches() == losses.Descent && c.Loss.Coupling.Kind == "independent", advice.Set("loss.coupling", "exact_ot").Explain("whose paths seldom cross"))
-	r.when(c.Loss.Kind == "persistent_cd" && c.CheckRecipe().IsPlain && c.Tempering.Reference != "mixture",
+	r.when(c.Loss.Kind == "persistent_cd" && c.Recipe().IsPlain && c.Tempering.Reference != "mixture",
 		advice.Set("loss.kind", "parallel_tempering_cd").Explain("whose chains pass between modes"))
 	moreRows := advice.Say("more rows than %d", e.Data.N())
 	if trend == trendLevel {

@@ -87,7 +87,7 @@ func (m *Monitor) Measure(ctx context.Context, of *model.Model, b *backend.Backe
 // addConvergence adds [CheckConvergedKey] to the values of a check. It is as short as the ladders of a context, and is judged like these.
 func addConvergence(c *experiment.Config, values []runlog.Value) []runlog.Value {
 	rec := runlog.Record{Values: values}
-	if !HasNLL(rec) || !c.CheckRecipe().IsPlain {
+	if !HasNLL(rec) || !c.Recipe().IsPlain {
 		return values
 	}
 	converged := 1.0
@@ -163,7 +163,7 @@ func (m *Monitor) directOrByLadder(ctx context.Context, e Evaluator, b *backend.
 	const checkTolerance = 0.005
 	const checkPoints = 1 << 20 // A ladder is faster than a finer grid.
 	ev := &Evaluation{}
-	if e.Config.CheckRecipe().IsPlain {
+	if e.Config.Recipe().IsPlain {
 		ev.grid = diagnostics.Quadrature{Tolerance: checkTolerance, MaxPoints: checkPoints}
 	}
 	switch err := e.recipe().directLikelihood(ctx, b, w, ev, l, maxMonitoredStates); {

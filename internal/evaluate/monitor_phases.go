@@ -3,16 +3,16 @@ package evaluate
 import (
 	"context"
 	"math"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
-// This file has what the checks of a training measure for its second phase, see [experiment.FindSecondPhase].
+// This file has what the checks of a training measure for its second phase, see [experiment.Recipe].
 
 // Keys in the checks of such a training.
 const (
@@ -25,18 +25,20 @@ const (
 // longerAtEndOfPhase is the factor on the measured scans of the checks that choose between the phases.
 const longerAtEndOfPhase = 8
 
+// endsPhase reports whether the rate of a run with a second phase reaches 0 at a step.
 func (e Evaluator) endsPhase(step int) bool {
-	return experiment.FindSecondPhase(e.Config) > 0 && experiment.EndsPhase(e.Config, step)
+	o := e.Config.Optimizer
+	return e.Config.Recipe().SecondPhase > 0 && (slices.Contains(o.LR.Milestones, step) || step == o.LR.Steps || len(o.Cooldown) == 2 && step == o.Cooldown[1])
 }
 
 func (e Evaluator) isInSecondPhase(step int) bool {
-	from := experiment.FindSecondPhase(e.Config)
+	from := e.Config.Recipe().SecondPhase
 	return from > 0 && step > from
 }
 
 // addPhase adds these to the values of the check of a step. The gap is winsorised, since a Student mixture always leads at an outlier.
 func (m *Monitor) addPhase(e Evaluator, step int, values []runlog.Value) []runlog.Value {
-	if experiment.FindSecondPhase(e.Config) == 0 || !HasNLL(runlog.Record{Values: values}) {
+	if e.Config.Recipe().SecondPhase == 0 || !HasNLL(runlog.Record{Values: values}) {
 		return values
 	}
 	if e.isInSecondPhase(step) {

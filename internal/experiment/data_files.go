@@ -104,12 +104,12 @@ func (c *Config) validateGenerated() (errs []error) {
 		fault("model.means: points of %d coordinates, and %s: want the same, or model.kind: mlp", len(m.Means[0]), rows)
 	}
 	if side := int(math.Round(math.Sqrt(float64(dim)))); m.TakesImages() && len(m.Image) == 0 && (dim == 1 || side*side != dim) && m.Validate() == nil {
-		fault("model.kind: %s takes images, and %s: want %s", m.Kind, rows, pick(c.transport(), "field_mlp", pick(c.Loss.Kind == denoisingCD, "noise_mlp", "mlp")))
+		fault("model.kind: %s takes images, and %s: want %s", m.Kind, rows, pick(c.Loss.Transports(), "field_mlp", pick(c.Loss.Kind == denoisingCD, "noise_mlp", "mlp")))
 	}
-	if c.conditional() && !labelled {
+	if c.Model.HasClasses() && !labelled {
 		fault("model.num_classes: %d, and data.dataset: %s has no labels: want 0, or data with labels", *m.NumClasses, c.Data.Dataset)
 	}
-	if n := len(c.Buffer.Point); n > 0 && n != dim && c.hasBuffer() {
+	if n := len(c.Buffer.Point); n > 0 && n != dim && c.Loss.KeepsBuffer() {
 		fault("buffer.point: %d numbers, and %s: want the same", n, rows)
 	}
 	return errs

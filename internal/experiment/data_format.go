@@ -2,6 +2,8 @@ package experiment
 
 import (
 	"cmp"
+	"os"
+	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -46,12 +48,36 @@ func (n *node) paths() string {
 	return rowset.List(paths)
 }
 
-// dataDefaults returns the data section with its defaults. A folder may have its own test rows, so test_fraction stays open for the formats
-// that read folders.
-func (c *Config) dataDefaults() datasets.Config {
-	filled := c.Data.WithDefaults()
-	if c.Data.Dataset == "images" || c.Data.Dataset == "idx" || c.Data.Dataset == "cifar10" {
-		filled.TestFraction = c.Data.TestFraction
+// chooseFolder returns the folder at which data.path starts on this machine, for the tree of an experiment's file.
+func (f Reader) chooseFolder(root *node, file string) string {
+	value := root.below("data.path")
+	path := cmp.Or(value.paths(), value.text)
+	if f.DataDir != "" && path != "" && CanRead(datasets.Locate(path, f.DataDir)) {
+		return f.DataDir
 	}
-	return filled
+	return filepath.Dir(file)
+}
+
+// moveToFolder lets data.path start at dir, and keeps the files of the model and the loss where they are.
+func (c *Config) moveToFolder(dir string) error {
+	if dir == c.Dir {
+		return nil
+	}
+	dataPath := c.Data.Path
+	err := c.Rebase(dir)
+	c.Data.Path = dataPath
+	return err
+}
+
+// CanRead reports whether this process can open a file, a folder, or the files of a pattern or a list.
+func CanRead(path string) bool {
+	if rowset.Scattered(path) {
+		files, err := rowset.FindFiles(path, datasets.IsJunk)
+		if err != nil || len(files) == 0 {
+			return false
+		}
+		path = files[0]
+	}
+	f, err := os.Open(path)
+	return err == nil && f.Close() == nil
 }

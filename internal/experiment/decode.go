@@ -35,7 +35,7 @@ var inSeconds = map[string]bool{"train.cut_every": true, "train.max_time": true}
 var allRows = map[string]bool{"train.batch": true, "tempering.chains": true}
 
 // orAuto has the keys that take a number of at least 0 or the word auto, with the number that stands for it.
-var orAuto = map[string]float64{"data.block_rows": dependence.Auto, "loss.data_noise": losses.AutoNoise, "optimizer.weight_decay": byTable, "loss.l2": byTable, "model.waves": byTable, "model.trees": byTable, "model.squares": byTable, "model.components": byTable}
+var orAuto = map[string]float64{"data.block_rows": dependence.Auto, "loss.data_noise": losses.AutoNoise, "optimizer.weight_decay": Auto, "loss.l2": Auto, "model.waves": Auto, "model.trees": Auto, "model.squares": Auto, "model.components": Auto}
 
 // selfDecoding is a type that reads its own YAML, such as a schedule. The faults that it reports start with key paths
 // relative to it.

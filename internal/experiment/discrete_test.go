@@ -74,7 +74,7 @@ func TestBatchOfAllRows(t *testing.T) {
 		if _, err := Parse("x.yaml", written, nil); err != nil {
 			t.Errorf("%s: what was written does not load: %v", kind, err)
 		}
-		if c.Complete(77); c.Train.Batch != 77 || c.Tempering.Chains != chains || c.TotalSteps(77) != 3 {
+		if CompleteLength(c, 77); c.Train.Batch != 77 || c.Tempering.Chains != chains || c.TotalSteps(77) != 3 {
 			t.Errorf("%s: batches of %d, %d chains, %d steps, want 77, %d, 3", kind, c.Train.Batch, c.Tempering.Chains, c.TotalSteps(77), chains)
 		}
 	}

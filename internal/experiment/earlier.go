@@ -1,7 +1,6 @@
 package experiment
 
 import (
-	"reflect"
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -20,8 +19,9 @@ func isComplete(root *node) bool {
 	return keys >= minKeys && !slices.ContainsFunc(rare, func(path string) bool { return root.find(path) == nil })
 }
 
-// migrate has the keys that every experiment has now, with the values that earlier versions had without writing them.
-func (c *Config) migrate() {
+// Migrate fills the keys that every experiment has now, with the values that earlier versions had without writing them.
+func (d *Draft) Migrate() {
+	c := d.Config
 	for _, m := range []struct {
 		before  textKind
 		key     string
@@ -29,20 +29,12 @@ func (c *Config) migrate() {
 		applies bool
 	}{
 		{version2, "backend.chains", backend.Same, true},
-		{version2, "data.table", new(false), c.dataTakes("table")},
+		{version2, "data.table", new(false), c.Data.Takes("table")},
 		{version2, "evaluate.figures", true, true},
 		{version2, "model.waves", new(0), c.Model.Kind == "mlp"},
 	} {
-		if c.facts.text < m.before && m.applies {
-			c.fillValue(m.key, reflect.ValueOf(m.value))
+		if c.text < m.before && m.applies {
+			d.FillValue(m.key, m.value)
 		}
 	}
-}
-
-// hasEarlierText reports whether the run lacks the key of fillTextKeys.
-func (c *Config) hasEarlierText() bool {
-	if c.dataTakes("comments") {
-		return c.Data.Comments == ""
-	}
-	return c.dataTakes("encoding") && c.Data.Encoding == ""
 }

@@ -1,18 +1,18 @@
-// Package experiment is the YAML of an experiment: its keys, their defaults, and what is wrong with a file.
+// Package experiment is the YAML of an experiment: its keys, how a text is read and written, and what is wrong with it.
 //
-// Load reads a file strictly and reports all faults together, each with its line, an arrow under the key and what would be right. Its
-// result has every default filled in:
+// A [Reader] reads a text strictly and reports all faults together, each with its line, an arrow under the key and what would be right.
+// The defaults come from the floor above, so programs begin there:
 //
-//	config, err := experiment.Load("examples/two-moons.yaml", []string{"train.steps=2000", "sampler.step_size=0.01"})
+//	config, err := recipes.Load("examples/two-moons.yaml", []string{"train.steps=2000", "sampler.step_size=0.01"})
 //	if err != nil {
 //		return err // a *experiment.Error
 //	}
-//	fmt.Println(config.Tempering.Rungs, config.Buffer.Size)
+//	fmt.Println(config.Tempering.Rungs, config.Recipe().Name)
 //	resolved, err := experiment.Marshal(config) // loads back to the same value
 //	notes, err := experiment.Explain(config)    // the same, and for every key what it does and who set it
 //
-// Each section is the Config of the package that it configures. This package adds the rules between sections, and decide.go the
-// defaults. The floor's main type is [Config], and pkg/experiment is its door. It may import internal/engine and all below it.
+// Each section is the Config of the package that it configures, and this package adds the rules between sections. The floor's main type is
+// [Config], and pkg/experiment is its door. It may import internal/engine, and what is below internal/fit.
 package experiment
 
 import (
@@ -39,7 +39,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// Config is an experiment. A program may fill it by hand: Resolve gives zero values their defaults.
+// Config is an experiment.
 type Config struct {
 	Name      string                `yaml:"name"`
 	Seed      uint64                `yaml:"seed"`
@@ -61,32 +61,24 @@ type Config struct {
 	// Files has the contents of files that the model section names, by their paths, for processes without access to the files.
 	Files map[string][]byte `yaml:"-"`
 
-	origins map[string]Origin // keys that the file or a flag set
-	facts   facts
-	notes   []string
-	known   knownRows
-
-	// What [Config.decide] has found.
-	recipe       recipe
-	defaults     map[string]decision // nil until the experiment is resolved
-	layer        string              // the name of the layer that it applies
-	limitingRows int                 // see [Config.limitRate]; 0 for no limit
+	text     textKind
+	origins  map[string]Origin   // keys that the file or a flag set
+	defaults map[string]decision // nil until the experiment has its defaults
+	inputs   Inputs
+	recipe   Recipe
+	notes    []string
+	known    knownRows
 }
 
 // AllRows is Train.Batch for `batch: all`: every step learns from all training rows.
 const AllRows = -1
 
 // Notes tells the user what was left out or assumed when the experiment was read, one line each. Nil if there is nothing to tell.
-func (c *Config) Notes() []string {
-	if lost := c.describeLostRecipe(); lost != "" { // It follows the network, which a program may bring later.
-		return append(slices.Clone(c.notes), lost)
-	}
-	return slices.Clone(c.notes)
-}
+func (c *Config) Notes() []string { return slices.Concat(c.notes, c.recipe.Findings) }
 
-// note adds a line to the notes, once.
-func (c *Config) note(text string) {
-	if !slices.Contains(c.notes, text) {
+// Note adds a line to the notes, once.
+func (c *Config) Note(text string) {
+	if text = printable(text); !slices.Contains(c.notes, text) {
 		c.notes = append(slices.Clip(c.notes), text) // clones share the list
 	}
 }
@@ -94,14 +86,14 @@ func (c *Config) note(text string) {
 // Equal reports whether two experiments have the same values, no matter where their keys were set. Defaults that nothing reads do not count.
 func (c *Config) Equal(other *Config) bool {
 	for path := range keyFields() {
-		if !reflect.DeepEqual(c.field(path).Interface(), other.field(path).Interface()) && (c.unread(path) == "" || c.isGiven(path) || other.isGiven(path)) {
+		if !reflect.DeepEqual(c.field(path).Interface(), other.field(path).Interface()) && (c.WhyUnread(path) == "" || c.IsGiven(path) || other.IsGiven(path)) {
 			return false
 		}
 	}
 	return true
 }
 
-// Clone returns a copy that can be changed and resolved without changing c. Lists in the sections are shared, except loss.terms.
+// Clone returns a copy that can be changed without changing c. Lists in the sections are shared, except loss.terms.
 func (c *Config) Clone() *Config {
 	out := *c
 	out.origins, out.defaults = maps.Clone(c.origins), maps.Clone(c.defaults)

@@ -221,7 +221,7 @@ func TestMarshalLoadsBackEqual(t *testing.T) {
 
 func TestResolveOfAProgramsConfig(t *testing.T) {
 	c := &Config{Name: "x", Data: datasets.Config{Dataset: "circle"}, Train: sections.Train{Steps: 10, Batch: 16}, Loss: losses.Config{Kind: "persistent_cd"}}
-	c.Resolve()
+	*c = *Resolve(c)
 	if err := c.Validate(); err != nil {
 		t.Fatal(err)
 	}
@@ -229,9 +229,8 @@ func TestResolveOfAProgramsConfig(t *testing.T) {
 		t.Errorf("tempering %+v, buffer %+v", c.Tempering, c.Buffer)
 	}
 	c.Buffer.Reinit, c.Optimizer.ClipNorm = 0, 0
-	c.Resolve()
-	if c.Buffer.Reinit != 0 || c.Optimizer.ClipNorm != 0 {
-		t.Error("a second Resolve undid what the program changed")
+	if CompleteLength(c, 100); c.Buffer.Reinit != 0 || c.Optimizer.ClipNorm != 0 {
+		t.Error("the defaults that wait for the rows undid what the program changed")
 	}
 	text, err := Explain(c)
 	if err != nil || !strings.Contains(text, "# set by the program") || !strings.Contains(text, "  kind: persistent_cd                # set by the program") {
@@ -253,7 +252,7 @@ func TestLengthOfARun(t *testing.T) {
 	if c.Optimizer.LR.Steps != schedules.WholeRun {
 		t.Errorf("the rate's length is %d before the data are known", c.Optimizer.LR.Steps)
 	}
-	c.Complete(3000)
+	CompleteLength(c, 3000)
 	if got := []int{c.Optimizer.LR.Steps, c.Sampler.StepSize.Main.Steps}; !cmp.Equal(got, []int{2344, 2300}) {
 		t.Errorf("lengths %v, want 2344 and 2300", got)
 	}
@@ -326,7 +325,7 @@ func TestEveryKeyIsExplained(t *testing.T) {
 
 func compiledSchema(t *testing.T) *jsonschema.Schema {
 	t.Helper()
-	raw, err := Schema()
+	raw, err := Schema(Resolve(&Config{}))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -201,14 +201,14 @@ func (c *Config) Misfit(err error) error {
 	if placed || faults {
 		return err
 	}
-	key := keyOf(err)
+	key := KeyOf(err)
 	m := &Misfit{Fault: Fault{Path: key, Text: err.Error()}, Err: err}
 	m.At = (&decoder{origins: c.origins}).origin(key, Origin{})
 	return m
 }
 
-// keyOf returns the key that an error is about, to show it to the user; "" if there is none.
-func keyOf(err error) string {
+// KeyOf returns the key that an error is about, to show it to the user; "" if there is none.
+func KeyOf(err error) string {
 	inText, _, _ := cutKey(err.Error())
 	return cmp.Or(advice.KeyOf(err), inText)
 }

@@ -15,9 +15,9 @@ type Key struct {
 }
 
 // Keys describes the sections and the keys of an experiment in the order of a file. It leaves out the keys in the tables of datasets,
-// models, losses and samplers. The caller owns the result.
-func Keys() ([]Key, error) {
-	values, err := defaults()
+// models, losses and samplers. empty is an experiment with nothing but defaults. The caller owns the result.
+func Keys(empty *Config) ([]Key, error) {
+	values, err := defaults(empty)
 	if err != nil {
 		return nil, err
 	}

@@ -97,7 +97,7 @@ func (c *Config) CheckLimits() error {
 
 // validateLimits is the part of [Config.Validate] for limits.
 func (c *Config) validateLimits() error {
-	if errs := c.findExcess(c.isSpared); len(errs) > 0 || c.facts.text.isStored() {
+	if errs := c.findExcess(c.isSpared); len(errs) > 0 || c.IsStored() {
 		return errors.Join(errs...)
 	}
 	return c.checkShardCount()
@@ -105,14 +105,14 @@ func (c *Config) validateLimits() error {
 
 // isSpared reports whether the value of a key may be that of a stored run.
 func (c *Config) isSpared(key string) bool {
-	return c.facts.text.isStored() && c.origins[key].Flag == "" && !slices.Contains(strings.Fields(layerKeys), key)
+	return c.IsStored() && c.origins[key].Flag == "" && !slices.Contains(strings.Fields(layerKeys), key)
 }
 
 // findExcess returns an error for each key above its limit, apart from defaults, which follow other keys or the data.
 func (c *Config) findExcess(spared func(key string) bool) (errs []error) {
 	for _, l := range Limits() {
 		for _, key := range l.Keys {
-			if n := largest(c.nestedField(key)); n > l.Max && !spared(key) && !c.hasDefault(key) {
+			if n := largest(c.nestedField(key)); n > l.Max && !spared(key) && !c.HasDefault(key) {
 				errs = append(errs, aboveLimit(key, n, l.Max))
 			}
 		}
@@ -175,7 +175,7 @@ func (c *Config) CheckSize(text []byte, limit int) error {
 	if len(text) <= limit {
 		return nil
 	}
-	longest := slices.MaxFunc(slices.Sorted(maps.Keys(keyFields())), func(a, b string) int { return len(c.textOf(a)) - len(c.textOf(b)) })
+	longest := slices.MaxFunc(slices.Sorted(maps.Keys(keyFields())), func(a, b string) int { return len(c.TextOf(a)) - len(c.TextOf(b)) })
 	return fmt.Errorf("%s: takes %d of the %d bytes of the experiment with its defaults, want at most %d in all on a cluster: shorten it",
-		longest, len(c.textOf(longest)), len(text), limit)
+		longest, len(c.TextOf(longest)), len(text), limit)
 }

@@ -62,7 +62,7 @@ func TestAStoredRunAboveALimitOpensButDoesNotBeginAgain(t *testing.T) {
 		t.Errorf("as a new run: %v, want %s", err, want)
 	}
 	for _, set := range []string{"sampler.steps=1000000000", "tempering.chains=1000000000"} {
-		if _, err := stored.ForSampling([]string{set}); err == nil || !strings.Contains(err.Error(), keyOfOverride(set)+": 1000000000, want at most") {
+		if _, err := OverrideSampling(stored, []string{set}); err == nil || !strings.Contains(err.Error(), strings.Replace(set, "=", ": ", 1)+", want at most") {
 			t.Errorf("%s for the stored run: %v", set, err)
 		}
 	}

@@ -24,7 +24,7 @@ func Marshal(c *Config) ([]byte, error) { return (&writer{}).write(c, c.storedAs
 // Explain is Marshal with comments: above each key what it does, and after it who set it. The result is a valid experiment too, in which a
 // key that is deleted gets its default, unless c is that of a stored run.
 func Explain(c *Config) (string, error) {
-	ofRun := c.facts.text.isStored() || c.facts.earlier != nil
+	ofRun := !c.IsNew()
 	text, err := (&writer{explained: c, docs: docs()}).write(c, pick(ofRun, c.storedAs(), byExplain))
 	return string(text), err
 }
@@ -41,7 +41,11 @@ func (w *writer) wants(path string) bool { return w.only == nil || w.only(path) 
 // write returns the experiment as a text of a kind.
 func (w *writer) write(c *Config, kind textKind) ([]byte, error) {
 	w.WriteString(kind.comment())
-	if err := w.config(c); err != nil {
+	var err error
+	if kind != byHand {
+		err = w.writeRecipe(c.recipe)
+	}
+	if err = cmp.Or(err, w.config(c)); err != nil {
 		return nil, fmt.Errorf("experiment: write %s: %w", c.Name, err)
 	}
 	return w.Bytes(), nil
@@ -53,7 +57,7 @@ func (w *writer) keepsZero(c *Config, path string) bool {
 		return true
 	}
 	kind := c.field(path).Kind()
-	return w.only != nil || w.explained != nil && c.isGiven(path) && kind != reflect.Pointer && kind != reflect.String && kind != reflect.Struct
+	return w.only != nil || w.explained != nil && c.IsGiven(path) && kind != reflect.Pointer && kind != reflect.String && kind != reflect.Struct
 }
 
 func (w *writer) config(c *Config) error {
@@ -142,10 +146,10 @@ func (c *Config) who(path, follows string) string {
 		}
 		return strings.Join(who, ", ")
 	}
-	if c.isGiven(path) {
+	if c.IsGiven(path) {
 		return "set by the program"
 	}
-	if layer := cmp.Or(c.defaults[path].layer, general); layer != general {
+	if layer := cmp.Or(c.defaults[path].layer, GeneralLayer); layer != GeneralLayer {
 		return layer
 	}
 	if follows != "" {

@@ -2,7 +2,6 @@ package experiment
 
 import (
 	"errors"
-	"math"
 	"os"
 	"path/filepath"
 	"strings"
@@ -68,46 +67,5 @@ func TestAModelIsKeptWithTheWeightsBesideIt(t *testing.T) {
 	}
 	if n, err := c.Model.BuildNetworkFrom(c.ReadFile, 2, 0); err != nil || n.Dim() != 2 {
 		t.Errorf("%v", err)
-	}
-}
-
-// The default rate follows the number of a network's parameters, whichever operations it has.
-func TestTheRateSuitsTheModelsFile(t *testing.T) {
-	recorded := filepath.Join(testutil.Root(), "pkg", "models", "testdata")
-	const bySize = 0
-	for _, tc := range []struct {
-		model string
-		sets  []string
-		start float64
-	}{
-		{"{kind: onnx, path: python/MLP.onnx}", nil, bySize},
-		{"{kind: jax, path: jax/MLP.mlir, params: jax/MLP.safetensors}", nil, bySize},
-		{"{kind: onnx, path: python/MLP.onnx}", []string{"optimizer.lr=0.125"}, 0.125},
-		{"{kind: onnx, path: python/CNN.onnx}", nil, bySize},
-		{"{kind: onnx, path: python/MLP.onnx}", []string{"loss.kind=denoising_score_matching", "loss.sigma=0.1"}, bySize},
-		{"{kind: onnx, path: python/MLP.onnx}", []string{"loss.kind=denoising_score_matching", "model.base=none"}, 2e-3},
-	} {
-		file := filepath.Join(t.TempDir(), "x.yaml")
-		text := strings.NewReplacer("path: ", "path: "+recorded+"/", "params: ", "params: "+recorded+"/").Replace(tc.model)
-		if err := os.WriteFile(file, []byte("data: {dataset: two_moons}\nmodel: "+text+"\ntrain: {steps: 100}\n"), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		c, err := Load(file, tc.sets)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if tc.start == bySize {
-			tc.start = twoDigits(0.08*math.Pow(float64(c.readEnergy().weights), -0.25)) * pick(c.Train.ScorePrior > 0, 2.0, 1)
-		}
-		if lr := c.Optimizer.LR; lr.Start != tc.start {
-			t.Errorf("%s %v: the rate begins at %g, want %g", tc.model, tc.sets, lr.Start, tc.start)
-		}
-		text2, err := Marshal(c)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if again, err := Parse(file, text2, nil); err != nil || !again.Equal(c) {
-			t.Errorf("%s: what is written reads as another experiment: %v", tc.model, err)
-		}
 	}
 }

@@ -12,24 +12,42 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // This file reads the text of an experiment.
 
-// Load reads an experiment from a file, applies the overrides ("a.b=c", where c is YAML), fills the defaults and checks it. A *Error
-// lists every fault.
-func Load(path string, sets []string) (*Config, error) {
-	raw, err := readText(path)
-	if err != nil {
-		return nil, err
-	}
-	return ParseLocal(path, raw, sets)
+// A Reader reads experiments from texts.
+type Reader struct {
+	// Decide returns the experiment with its defaults, and the faults that it has found beside those of [Config.Validate].
+	Decide func(*Config) (*Config, []error)
+	// Cache becomes that of the experiment's [Inputs]. Without one no file is opened, so the text must have data.dataset.
+	Cache *sync.Map
+	// DataDir is the folder at which a relative data.path starts if the data can be read there; else it is that of the experiment's file.
+	DataDir string
+
+	text   textKind // once it is known
+	recipe Recipe   // in the text
 }
 
-// readText reads the file of an experiment. The error is an [*Error].
-func readText(path string) ([]byte, error) {
+// Parse reads a text, applies the overrides ("a.b=c", where c is YAML), fills the defaults and checks it. Errors call the file name, and
+// relative paths start at its folder. A *Error lists every fault.
+func (f Reader) Parse(name string, raw []byte, sets []string) (*Config, error) {
+	c, err := f.parse(name, raw, sets)
+	if err != nil && f.text.isStored() { // People edit copies of stored experiments.
+		f.text = byExplain
+		if edited, failed := f.parse(name, raw, sets); failed == nil {
+			edited.Note(name + " is a stored experiment that lacks keys, so all that are left out get the defaults of a new run")
+			return edited, nil
+		}
+	}
+	return c, err
+}
+
+// ReadText reads the file of an experiment. The error is an [*Error].
+func ReadText(path string) ([]byte, error) {
 	whole := func(format string, args ...any) error {
 		return &Error{File: path, Faults: []Fault{{At: Origin{File: path}, Text: fmt.Sprintf(format, args...)}}}
 	}
@@ -54,32 +72,8 @@ func readText(path string) ([]byte, error) {
 	return raw, nil
 }
 
-// Parse is Load for a text. Errors call the file name, and relative paths start at its folder. It opens no file, so the text must
-// have data.dataset, the defaults of the path noise do not follow the data, and images get that path only if the text names it.
-func Parse(name string, raw []byte, sets []string) (*Config, error) {
-	return parseWith(name, raw, sets, facts{})
-}
-
-// ParseLocal is [Parse] for a text whose files are on this machine: as with [Load], defaults may follow them.
-func ParseLocal(name string, raw []byte, sets []string) (*Config, error) {
-	return parseWith(name, raw, sets, facts{files: &fileCache{}})
-}
-
-// parseWith is Parse if f.files is nil; otherwise it may open the data, also to detect a missing data.dataset.
-func parseWith(name string, raw []byte, sets []string, f facts) (*Config, error) {
-	c, err := f.parse(name, raw, sets)
-	if err != nil && f.text.isStored() { // People edit copies of stored experiments.
-		f.text = byExplain
-		if edited, failed := f.parse(name, raw, sets); failed == nil {
-			edited.note(printable(name) + " is a stored experiment that lacks keys, so all that are left out get the defaults of a new run")
-			return edited, nil
-		}
-	}
-	return c, err
-}
-
-// parse reads a text, and adds its kind to the facts unless they have one.
-func (f *facts) parse(name string, raw []byte, sets []string) (*Config, error) {
+// parse reads a text, and gives the reader its kind unless that has one.
+func (f *Reader) parse(name string, raw []byte, sets []string) (*Config, error) {
 	from := Origin{File: name}
 	src, unread := readSource(raw, from)
 	fail := func(faults []Fault) error {
@@ -105,6 +99,9 @@ func (f *facts) parse(name string, raw []byte, sets []string) (*Config, error) {
 		return nil, fail(r.faults)
 	}
 	kind, err := kindOfText(src.text, root)
+	if err == nil && kind != byHand {
+		f.recipe, err = readRecipe(src.text)
+	}
 	if err != nil {
 		return nil, fail([]Fault{{At: from, Text: err.Error()}})
 	}
@@ -116,12 +113,12 @@ func (f *facts) parse(name string, raw []byte, sets []string) (*Config, error) {
 			r.apply(root, o)
 		}
 	}
-	if f.files != nil {
+	if f.Cache != nil {
 		r.detectDataset(root, f.chooseFolder(root, name))
 	}
 	c, faults := build(root, name, r.faults, *f)
 	if len(faults) > 0 && len(overrides) > 0 {
-		s := &switching{file: name, text: src.text, overrides: overrides, faults: r.faults, facts: *f}
+		s := &switching{file: name, text: src.text, overrides: overrides, faults: r.faults, reader: *f}
 		c, faults = s.dropStaleKeys(root, c, faults)
 	}
 	if len(faults) > 0 {
@@ -132,8 +129,8 @@ func (f *facts) parse(name string, raw []byte, sets []string) (*Config, error) {
 }
 
 // build turns a tree into an experiment with its defaults, and returns all its faults after the known ones.
-func build(root *node, name string, known []Fault, given facts) (*Config, []Fault) {
-	c := &Config{Dir: filepath.Dir(name), facts: given}
+func build(root *node, name string, known []Fault, given Reader) (*Config, []Fault) {
+	c := &Config{Dir: filepath.Dir(name), text: given.text, recipe: given.recipe, inputs: Inputs{Cache: given.Cache}}
 	d := &decoder{faults: slices.Clone(known), origins: map[string]Origin{}, excused: map[string]bool{}}
 	for _, f := range known {
 		if f.Path != "" {
@@ -144,21 +141,21 @@ func build(root *node, name string, known []Fault, given facts) (*Config, []Faul
 	c.origins = maps.Clone(d.origins)
 	d.dropExcess(c, Origin{File: name})
 	maps.DeleteFunc(c.origins, func(path string, _ Origin) bool { return d.isExcused(path) }) // the default is used
-	if !c.isSet("name") {
+	if !c.IsSet("name") {
 		base := filepath.Base(name)
 		c.Name = strings.TrimSuffix(base, filepath.Ext(base))
 		if !nameForm.MatchString(c.Name) {
 			c.Name = usertext.Name(c.Name, 100)
 		}
-		c.defaults = map[string]decision{"name": {layer: general}}
+		c.defaults = map[string]decision{"name": {layer: GeneralLayer}}
 	} else if !nameForm.MatchString(c.Name) && isOrdinaryName(c.Name) {
 		c.Name = usertext.Name(c.Name, 100)
 	}
 	if err := c.moveToFolder(given.chooseFolder(root, name)); err != nil {
 		d.faults = append(d.faults, Fault{At: Origin{File: name}, Text: err.Error()})
 	}
-	c.decide()
-	errs := flatten(c.Validate())
+	c, found := given.Decide(c)
+	errs := append(flatten(c.Validate()), found...)
 	wrong := map[string]bool{} // sections with a wrong kind; their missing keys are not reported, since another kind may not need them
 	for _, err := range errs {
 		path, _, _ := cutKey(err.Error())

@@ -8,8 +8,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/testing/familytest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 )
 
@@ -33,24 +35,25 @@ func zeros(c *Config) (sets []string) {
 
 // eachExperiment checks the valid ones among seeded variations of each recipe, also with each optional key turned off.
 func eachExperiment(t *testing.T, check func(c *Config, read func(text string, sets ...string) *Config, random *rand.Rand)) {
-	recipeData(t)
-	random, files, valid := rand.New(rand.NewPCG(1, 0)), &fileCache{}, 0
+	familytest.WriteFiles(t)
+	random, valid := rand.New(rand.NewPCG(1, 0)), 0
+	reader := Reader{Decide: decide, Cache: &sync.Map{}}
 	read := func(text string, sets ...string) *Config {
-		c, err := parseWith("e.yaml", []byte(text), sets, facts{files: files})
+		c, err := reader.Parse("e.yaml", []byte(text), sets)
 		if err != nil {
 			t.Fatalf("%s with %q: %v", text, sets, err)
 		}
 		return c
 	}
-	for _, name := range slices.Sorted(maps.Keys(recipes)) {
+	for _, name := range slices.Sorted(maps.Keys(familytest.Texts)) {
 		for range testutil.Often(5, 50) {
 			sets := []string{variations[random.IntN(len(variations))], variations[random.IntN(len(variations))]}
-			base, err := parseWith("e.yaml", []byte(recipes[name]), sets, facts{files: files})
+			base, err := reader.Parse("e.yaml", []byte(familytest.Texts[name]), sets)
 			if err != nil {
 				continue
 			}
 			for _, set := range append(zeros(base), "seed=1") {
-				if c, err := parseWith("e.yaml", []byte(recipes[name]), append(sets, set), facts{files: files}); err == nil {
+				if c, err := reader.Parse("e.yaml", []byte(familytest.Texts[name]), append(sets, set)); err == nil {
 					valid++
 					check(c, read, random)
 				}
@@ -83,16 +86,15 @@ func TestWritingAndReadingChangeNothing(t *testing.T) {
 		text := mustWrite(t, Marshal, c)
 		stored := read(text)
 		wantSame(t, "storing", stored, c)
-		wantSame(t, "storing by an earlier coordinator", read(strings.TrimPrefix(text, latestVersion.comment())), c)
+		wantSame(t, "storing by an earlier coordinator", read(text[strings.Index(text, "\nname:"):]), c)
 		wantSame(t, "explaining", read(mustWrite(t, Explain, c)), c)
 		wantSame(t, "writing the user's keys", read(mustWrite(t, MarshalSet, c)), c)
-		again := c.Clone()
-		again.Resolve()
+		again := Resolve(c)
 		wantSame(t, "resolving again", again, c)
-		again.KeepDefaults(stored)
+		KeepDefaults(again, stored)
 		wantSame(t, "resuming", again, c)
 		for path := range stored.defaults {
-			if stored.unread(path) == "" && !stored.field(path).IsZero() {
+			if stored.WhyUnread(path) == "" && !stored.field(path).IsZero() {
 				t.Errorf("a stored experiment reads the default of %s", path)
 			}
 		}
@@ -103,7 +105,7 @@ func TestStatingDefaultsChangesNothing(t *testing.T) {
 	eachExperiment(t, func(c *Config, read func(string, ...string) *Config, random *rand.Rand) {
 		stated := c.Clone()
 		for _, path := range slices.Sorted(maps.Keys(c.defaults)) {
-			if !c.statingChooses(path) && c.textOf(path) != "null" && random.IntN(4) == 0 {
+			if !c.statingChooses(path) && c.TextOf(path) != "null" && random.IntN(4) == 0 {
 				stated.origins[path] = Origin{}
 			}
 		}
@@ -115,15 +117,15 @@ func TestStatingDefaultsChangesNothing(t *testing.T) {
 // statingChooses has the keys whose presence is meant to decide something, whatever their value is.
 func (c *Config) statingChooses(path string) bool {
 	return path == "evaluate.scans" || path == "evaluate.measure" || // A length that was asked for is not cut to a budget.
-		path == "evaluate.every" && c.isGiven("train.patience") || // With both keys, the user also chooses the held-out rows.
-		(path == "train.steps" || path == "train.patience") && c.hasDefault("train.all_steps") || // That key records which of the two are given.
-		c.isPotts() && slices.Contains([]string{"tempering.ladder", "tempering.path", "tempering.reference_scale"}, path) // These ask for a ladder.
+		path == "evaluate.every" && c.IsGiven("train.patience") || // With both keys, the user also chooses the held-out rows.
+		(path == "train.steps" || path == "train.patience") && c.HasDefault("train.all_steps") || // That key records which of the two are given.
+		c.IsPotts() && slices.Contains([]string{"tempering.ladder", "tempering.path", "tempering.reference_scale"}, path) // These ask for a ladder.
 }
 
 func TestPatienceAloneHoldsOutRowsOfBits(t *testing.T) {
-	recipeData(t)
+	familytest.WriteFiles(t)
 	for _, length := range []string{"train.steps=700", "train.epochs=3"} {
-		c, err := ParseLocal("e.yaml", []byte(recipes["bits"]), []string{length, "train.patience=4"})
+		c, err := ParseLocal("e.yaml", []byte(familytest.Texts["bits"]), []string{length, "train.patience=4"})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -134,9 +136,9 @@ func TestPatienceAloneHoldsOutRowsOfBits(t *testing.T) {
 }
 
 func TestADeletedLineOfExplainGetsItsDefault(t *testing.T) {
-	recipeData(t)
+	familytest.WriteFiles(t)
 	for name, key := range map[string]string{"alignment": "l2", "table": "trees", "plain": "mass", "photographs": "last_step"} {
-		c, err := ParseLocal("e.yaml", []byte(recipes[name]), nil)
+		c, err := ParseLocal("e.yaml", []byte(familytest.Texts[name]), nil)
 		if err != nil {
 			t.Fatal(err)
 		}

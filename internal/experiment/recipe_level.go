@@ -1,43 +1,99 @@
 package experiment
 
-// This file says how much of the recipe of dense networks a run has. Its users ask:
-//
-//	if r := cfg.CheckRecipe(); r.Level < experiment.RecipeWall {
-//		return fmt.Errorf("the prior does not work with %s", r.Obstacle)
-//	}
+import (
+	"cmp"
 
-// A Level has the parts of the recipe of all lower ones.
-type RecipeLevel int
+	"github.com/kelvin-ebm/kelvin/pkg/losses"
+)
+
+// This file has the rule for how much of the recipe of dense networks the keys of an experiment allow.
+
+// A Level has the parts of that recipe of all lower ones.
+type Level int
 
 const (
 	// NoRecipe is for states or paths on which no mixture can be the reference.
-	NoRecipe RecipeLevel = iota
+	NoRecipe Level = iota
 	// RecipeAllowsMixture is for a ladder that starts from another reference.
 	RecipeAllowsMixture
-	// RecipeMixture is the reference of the ladder.
+	// RecipeMixture has a mixture as the reference of the ladder.
 	RecipeMixture
-	// RecipeWall allows the score prior, the search for spurious minima and the blend.
+	// RecipeWall has a base that confines the states, and allows the score prior, the search for spurious minima and the blend.
 	RecipeWall
 	// WholeRecipe adds the whitening, and has the prior, the search and SOAP as its defaults.
 	WholeRecipe
 )
 
-// RecipeStatus describes a run.
-type RecipeStatus struct {
-	Level RecipeLevel
-	// Obstacle is the setting that keeps the run from the next level, such as "model.base: gaussian"; "" at the last one.
-	Obstacle string
-	// IsPlain says that the run began with the recipe of plain energies, at any level. Runs of earlier versions decide as they would have.
-	IsPlain bool
+// FindLevel returns the level that the keys allow, and the setting that rules out the next one. It serves the defaults and the validation;
+// all others read the result in the [Recipe].
+func FindLevel(c *Config) (level Level, obstacle string) {
+	t, m, l := c.Tempering, c.Model, c.Loss
+	isPlain, hasMixture := c.Train.Whiten != nil, t.Reference == mixtureReference
+	hasKnownUnits := l.Units() == losses.Nats || l.Units() == losses.Gradients && !l.LearnsOnlyFlow() && c.inputs.Own.Loss == nil
+	switch {
+	case c.Data.Discrete():
+		return NoRecipe, "data.states: " + c.Data.StateKind()
+	case cmp.Or(t.Path, "linear") != "linear":
+		return NoRecipe, "tempering.path: " + t.Path
+	case len(m.Periodic) > 0:
+		return NoRecipe, "model.periodic"
+	case len(c.Sampler.Clamp) > 0:
+		return NoRecipe, "sampler.clamp"
+	case !c.HasFreeReference() || m.Transform == "auto":
+		return RecipeAllowsMixture, "model.kind: " + m.Kind
+	case !hasMixture && l.Kind != temperedCD && !isPlain:
+		return RecipeAllowsMixture, c.nameBareMethod()
+	case !hasMixture && l.Kind == temperedCD && t.Rungs == 1:
+		return RecipeAllowsMixture, "tempering.rungs: 1"
+	case !hasMixture:
+		return RecipeAllowsMixture, "tempering.reference: " + t.Reference
+	case !l.Chains() && !isPlain:
+		return RecipeMixture, "loss.kind: " + l.Kind
+	case m.Base != flatBase && m.Base != studentBase:
+		return RecipeMixture, "model.base: " + m.Base
+	case !hasKnownUnits:
+		return RecipeWall, "loss.kind: " + l.Kind
+	case !value(c.Train.Whiten) && c.Optimizer.Kind == "sgd":
+		return RecipeWall, "optimizer.kind: sgd"
+	case !value(c.Train.Whiten):
+		return RecipeWall, "train.whiten: false"
+	}
+	return WholeRecipe, ""
 }
 
-// describeLoss names the parts of the recipe that a run of this level lacks.
-func (l RecipeLevel) describeLoss() string {
+// nameBareMethod returns the setting with which a loss without a ladder has no recipe.
+func (c *Config) nameBareMethod() string {
 	switch {
-	case l < RecipeMixture:
-		return "the mixture as the reference, the whitening of correlations, the score prior, the search for spurious minima, SOAP and the blend"
-	case l < RecipeWall:
-		return "the score prior, the search for spurious minima, SOAP and the blend"
+	case c.Loss.Kind == shortRun || c.Loss.Transports():
+	case c.Loss.Chains() && !c.Sampler.Adjusted() || c.Sampler.Settles():
+		return "sampler.kind: " + c.Sampler.Kind
+	case c.IsGiven("model.base") && c.Model.Base == "none":
+		return "model.base: none"
 	}
-	return "the whitening, the score prior, the search for spurious minima and SOAP"
+	return "loss.kind: " + c.Loss.Kind
+}
+
+// validateStudent checks what model.base: student depends on.
+func (c *Config) validateStudent() (errs clashes) {
+	isPlain := c.HasFreeReference() && (c.Loss.Chains() || c.Train.Whiten != nil) && len(c.Model.Periodic) == 0 && c.Model.Transform != "auto"
+	errs.when(c.Model.Base == studentBase && !isPlain, "model.base: student needs a plain energy of real numbers without periods, and a loss that fits its density: use flat or gaussian")
+	return errs
+}
+
+// UsualRungs lead from one Gaussian to a model.
+const UsualRungs = 6
+
+// DropStaleDefaults gives up the default blend and the default mixture, if a program has changed a key with which they do not work.
+func (c *Config) DropStaleDefaults() {
+	level, _ := FindLevel(c)
+	if c.HasDefault("model.blend") && level < RecipeWall {
+		c.Model.Blend = false
+	}
+	if c.Tempering.Reference != mixtureReference || !c.HasFreeReference() || !c.HasDefault("tempering.reference") || level > NoRecipe {
+		return
+	}
+	c.Tempering.Reference = "gaussian"
+	if c.HasDefault("tempering.rungs") && len(c.Tempering.Betas) == 0 {
+		c.Tempering.Rungs = UsualRungs
+	}
 }

@@ -17,7 +17,8 @@ import (
 
 // Schema is the JSON schema (draft 2020-12) of an experiment's file, from which editors complete and check keys. It accepts every file that
 // Load accepts. It checks each key alone, while Load also checks the keys against each other.
-func Schema() ([]byte, error) {
+// empty is an experiment with nothing but defaults.
+func Schema(empty *Config) ([]byte, error) {
 	r := jsonschema.Reflector{
 		Anonymous:                  true,
 		DoNotReference:             true,
@@ -38,7 +39,7 @@ func Schema() ([]byte, error) {
 	root.Definitions = jsonschema.Definitions{"number_or_schedule": numberOrSchedule()}
 	root.Required = []string{"data"}
 
-	values, err := defaults()
+	values, err := defaults(empty)
 	if err != nil {
 		return nil, err
 	}
@@ -172,10 +173,8 @@ func orWord(of *jsonschema.Schema, key string, kinds []string) {
 	})
 }
 
-// defaults returns the defaults that do not depend on other keys.
-func defaults() (map[string]any, error) {
-	c := &Config{}
-	c.Resolve()
+// defaults returns those defaults of an empty experiment that do not depend on other keys.
+func defaults(c *Config) (map[string]any, error) {
 	out := map[string]any{}
 	for path := range c.defaults {
 		section, _, _ := cutSection(path)

@@ -55,7 +55,7 @@ func TestSchemaAndDecoderTakeTheSameFiles(t *testing.T) {
 			bySchema := schema.Validate(inJSON(t, root))
 			d := &decoder{origins: map[string]Origin{}, excused: map[string]bool{}}
 			d.structValue(root, reflect.ValueOf(&Config{}).Elem(), "")
-			switch _, faults := build(root, "f.yaml", nil, facts{}); {
+			switch _, faults := build(root, "f.yaml", nil, Reader{Decide: decide}); {
 			case len(faults) == 0 && bySchema != nil:
 				t.Errorf("%s, %s: valid, and the schema says %v", name, what, bySchema)
 			case len(d.faults) > 0 && bySchema == nil:

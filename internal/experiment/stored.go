@@ -7,7 +7,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
-// This file tells stored experiments from those that people write. A stored experiment gets no recipe, so an optional key that it
+// This file tells stored experiments from those that people write. A stored experiment gets no defaults of a recipe, so an optional key that it
 // leaves out is off, whatever the default of a new run is.
 
 // textKind is the version of a stored experiment, or says who else has written a text.
@@ -46,7 +46,7 @@ func (k textKind) comment() string {
 // storedAs returns the version in which the experiment is stored. One that was read keeps its version, since the ledger compares the
 // texts of a submission and of its repetition.
 func (c *Config) storedAs() textKind {
-	return pick(c.facts.text.isStored(), c.facts.text, latestVersion)
+	return pick(c.IsStored(), c.text, latestVersion)
 }
 
 // kindOfText returns the kind of a text with its tree. It is an error if a later version has stored it.
@@ -64,3 +64,9 @@ func kindOfText(text string, root *node) (textKind, error) {
 	}
 	return textKind(version), nil
 }
+
+// IsStored reports whether Kelvin has written the experiment's text for a run.
+func (c *Config) IsStored() bool { return c.text.isStored() }
+
+// IsNew reports whether the experiment is neither stored nor that of a run which continues, so that its defaults are open.
+func (c *Config) IsNew() bool { return !c.IsStored() && c.inputs.Earlier == nil }

@@ -73,7 +73,7 @@ func TestKindsOfText(t *testing.T) {
 		mustWrite(t, Explain, parse(t, table)):              byExplain,
 		mustWrite(t, Explain, parse(t, stored)):             latestVersion,
 	} {
-		if got := parse(t, text).facts.text; got != want {
+		if got := parse(t, text).text; got != want {
 			t.Errorf("%.100q is of kind %d, want %d", text, got, want)
 		}
 	}

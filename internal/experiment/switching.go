@@ -13,7 +13,7 @@ type switching struct {
 	file      string
 	text      string
 	overrides []override
-	facts     facts
+	reader    Reader
 	faults    []Fault // syntax faults of the file and the overrides
 
 	before         map[string]bool // keys with faults in the file alone
@@ -46,7 +46,7 @@ func (s *switching) dropStaleKeys(root *node, c *Config, faults []Fault) (*Confi
 		for _, path := range out {
 			gone = append(gone, leftOut{path, root.remove(path)})
 		}
-		c, faults = build(root, s.file, s.faults, s.facts)
+		c, faults = build(root, s.file, s.faults, s.reader)
 		for i := len(gone) - 1; i >= 0; i-- {
 			path := gone[i].path
 			if !names(faults, path) {
@@ -60,7 +60,7 @@ func (s *switching) dropStaleKeys(root *node, c *Config, faults []Fault) (*Confi
 				gone = slices.Delete(gone, i, i+1)
 				s.needed[path] = true
 			}
-			c, faults = build(root, s.file, s.faults, s.facts)
+			c, faults = build(root, s.file, s.faults, s.reader)
 		}
 	}
 	if len(gone) > 0 {
@@ -77,8 +77,8 @@ func (s *switching) note(c *Config, gone []leftOut, because []override) string {
 	var keys, flags []string
 	for _, g := range gone {
 		text := fmt.Sprintf("%s (line %d", g.path, g.entry.at.Line)
-		if c.hasDefault(g.path) && c.unread(g.path) == "" {
-			text += ", now " + c.textOf(g.path)
+		if c.HasDefault(g.path) && c.WhyUnread(g.path) == "" {
+			text += ", now " + c.TextOf(g.path)
 		}
 		keys = append(keys, text+")")
 	}
@@ -98,7 +98,7 @@ func (s *switching) faultKeys(overrides []override) map[string]bool {
 	for _, o := range overrides {
 		r.apply(root, o)
 	}
-	_, faults := build(root, s.file, r.faults, s.facts)
+	_, faults := build(root, s.file, r.faults, s.reader)
 	paths := map[string]bool{}
 	for _, f := range faults {
 		paths[f.Path] = true
@@ -116,7 +116,7 @@ func (s *switching) requiring(root *node, path string) (by string, e *entry) {
 			continue
 		}
 		e := root.remove(by)
-		if _, faults := build(root, s.file, s.faults, s.facts); !names(faults, path) {
+		if _, faults := build(root, s.file, s.faults, s.reader); !names(faults, path) {
 			return by, e
 		}
 		root.restore(by, e)

@@ -4,51 +4,38 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 )
 
-// This file has the properties of an experiment that its defaults and its rules ask for.
+// This file has the properties of an experiment that its defaults and its rules ask for. Those of one section are answered by that section.
 
 const (
-	temperedCD = "parallel_tempering_cd"
-	plainPCD   = "persistent_cd"
-	plainCD    = "contrastive_divergence"
-	customLoss = "custom"
+	temperedCD  = "parallel_tempering_cd"
+	plainPCD    = "persistent_cd"
+	plainCD     = "contrastive_divergence"
+	denoisingCD = "denoising_cd"
+	shortRun    = "short_run"
+	customLoss  = "custom"
+
+	flatBase, studentBase = "flat", "student"
+	mixtureReference      = "mixture"
 )
 
-// tempered reports whether the experiment has a ladder of more than one rung.
-func (c *Config) tempered() bool { return c.Tempering.Rungs > 1 }
-
-// conditional reports whether the model gets labels.
-func (c *Config) conditional() bool { return c.Model.NumClasses != nil && *c.Model.NumClasses > 0 }
-
-// transport reports whether the loss learns to transport noise to data. Such losses learn a vector field; equilibrium matching can also
-// learn an energy.
-func (c *Config) transport() bool {
-	return c.Loss.Teaches() == losses.Velocity || c.Loss.Teaches() == losses.Descent
+// TakesBound reports whether a step can be bounded by how much it changes the model: one shard must have both the gradient and the negatives.
+func (c *Config) TakesBound() bool {
+	return c.Loss.Chains() && !c.Tempering.OnNoise() && c.Tempering.GradientOn != "all" && c.Averaging.Outer != "sync"
 }
 
-// hasBuffer reports whether the loss keeps chains in a replay buffer.
-func (c *Config) hasBuffer() bool { return c.Loss.Chains() && !c.startsAtData() }
-
-// takesBound reports whether a step can be bounded by how much it changes the model: one shard must have both the gradient and the negatives.
-func (c *Config) takesBound() bool {
-	return c.Loss.Chains() && !c.onNoise() && c.Tempering.GradientOn != "all" && c.Averaging.Outer != "sync"
-}
-
-// measuresDrift reports whether a step shows how far it has moved the distributions of the chains: these are on a ladder, and all of them
+// MeasuresDrift reports whether a step shows how far it has moved the distributions of the chains: these are on a ladder, and all of them
 // move in every scan.
-func (c *Config) measuresDrift() bool {
-	return c.hasBuffer() && c.tempered() && !c.onNoise() && c.Buffer.Reinit == 0 && c.Buffer.Size <= c.Tempering.Chains && !c.hasContext()
+func (c *Config) MeasuresDrift() bool {
+	return c.Loss.KeepsBuffer() && c.Tempering.HasLadder() && !c.Tempering.OnNoise() && c.Buffer.Reinit == 0 && c.Buffer.Size <= c.Tempering.Chains && !c.Data.HasContext()
 }
 
-// startsAtData reports whether a chain starts at every row of the batch.
-func (c *Config) startsAtData() bool { return c.Loss.Negatives() == losses.NegativesFromData }
-
-// negated reports whether the learned field points from data to noise, and whether it depends on time.
-func (c *Config) negated() (is, timed bool) {
+// FindFieldDirection reports whether the learned field points from data to noise, and whether it depends on time.
+func (c *Config) FindFieldDirection() (is, timed bool) {
 	l := c.Loss
 	switch {
 	case l.Teaches() == losses.Descent && (l.Prediction == "" || l.Prediction == "velocity"):
 		return true, l.TimeInvariant != nil && !*l.TimeInvariant
-	case c.followsGradient():
+	case c.FollowsGradient():
 		return true, false
 	case l.NegateVelocity != nil && *l.NegateVelocity:
 		return true, true
@@ -58,42 +45,39 @@ func (c *Config) negated() (is, timed bool) {
 
 // gradient reports whether the learned field is the gradient of an energy.
 func (c *Config) gradient() bool {
-	negated, timed := c.negated()
-	return negated && !timed || c.scores()
+	negated, timed := c.FindFieldDirection()
+	return negated && !timed || c.Loss.MatchesScores()
 }
 
-// scores reports whether the loss matches scores. A learned field is then the gradient of an energy and not a velocity.
-func (c *Config) scores() bool {
-	return c.Loss.Teaches() == losses.Score
+// HasReference reports whether chains can be drawn from a reference: rung 0 of a linear path, or the base.
+func (c *Config) HasReference() bool {
+	return c.Tempering.Fresh() || c.Model.Base == "gaussian" || c.Data.Discrete() || c.FitsContextMixture()
 }
 
-// discrete reports whether the data are bits or categories, not real numbers.
-func (c *Config) discrete() bool { return c.Data.StateKind() != "real" }
-
-// independentStart reports whether the model has a field for each site, which starts at the frequencies in the data.
-func (c *Config) independentStart() bool { return c.Model.HasSites() }
-
-// hasReference reports whether chains can be drawn from a reference: rung 0 of a linear path, or the base.
-func (c *Config) hasReference() bool {
-	return c.Tempering.Fresh() || c.Model.Base == "gaussian" || c.discrete() || c.FitsContextMixture()
+// HasOwnUnits reports whether the chains move in units that their recipe chooses: those of a table's mixture, or of the noise levels.
+func (c *Config) HasOwnUnits() bool {
+	return c.Model.Base == "mixture" && c.Train.Whiten == nil || c.FitsContextMixture() || c.Tempering.OnNoise() || c.Model.CorrectsScales()
 }
 
-// ownUnits reports whether the chains move in units that their recipe chooses: those of a table's mixture, or of the noise levels.
-func (c *Config) ownUnits() bool {
-	return c.Model.Base == mixtureBase && c.Train.Whiten == nil || c.FitsContextMixture() || c.onNoise() || c.onScales()
+// HasFreeReference reports whether the model is a plain energy of real numbers, whose reference is no part of it.
+func (c *Config) HasFreeReference() bool {
+	return !c.HasOwnUnits() && !c.Data.HasContext() && !c.Data.Discrete() && !c.Model.IsField()
 }
 
-// likeTorchEBM reports whether the experiment asks for the behaviour of that library.
-func (c *Config) likeTorchEBM() bool { return c.Loss.Compat == "torchebm" }
-
-// pairsAcrossClasses reports whether a coupling would pair the noise with labelled rows whatever their classes, since no key says otherwise.
-func (c *Config) pairsAcrossClasses() bool {
-	pairs := c.Loss.Coupling
-	return c.conditional() && c.Loss.Paired() && pairs.WithinClasses == nil && pairs.Kind != "independent" && pairs.Kind != "reflow"
+// FollowsGradient reports whether the loss trains −∇E to carry noise to data, so that a flow can sample the energy.
+func (c *Config) FollowsGradient() bool {
+	return (c.Loss.MatchesEnergy() || c.Loss.Teaches() == losses.Descent) && !c.Model.IsField()
 }
 
-func (c *Config) hasGivenLength() bool { return c.isGiven("train.steps") || c.isGiven("train.epochs") }
+// IsPotts reports whether the model is a pairwise one of aligned sequences.
+func (c *Config) IsPotts() bool { return c.Data.Aligned() && c.Model.Kind == "pairwise" }
 
-func (c *Config) makesGradientSteps() bool {
-	return c.Sampler.Kind == "mala" || c.Sampler.Kind == "dmala"
+// CanCorrectShares reports whether train.correct_shares is read.
+func (c *Config) CanCorrectShares() bool {
+	return c.IsPotts() && c.Loss.Chains() && c.Optimizer.EMA > 0 && c.Averaging.Groups <= 1
+}
+
+// IsAroundGaussian reports whether a user's energy of x alone corrects the Gaussian of the data at every noise level.
+func (c *Config) IsAroundGaussian() bool {
+	return c.Tempering.OnNoise() && c.Model.Base == "gaussian" && (c.Model.FromFile() || c.inputs.Own.Energy != nil)
 }

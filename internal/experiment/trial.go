@@ -39,11 +39,11 @@ func Numeric(key string) (number, whole bool) {
 // MarshalSet writes only the keys that the experiment's file and flags set. Reading it fills in the defaults again.
 func MarshalSet(c *Config) ([]byte, error) {
 	open := c.Clone()
-	for path, s := range open.schedules() {
+	for path, s := range open.Schedules() {
 		*s = c.unstretched(path, *s)
 	}
 	w := &writer{only: func(path string) bool { _, set := c.origins[path]; return set || path == "name" }}
-	return w.write(open, c.facts.text)
+	return w.write(open, c.text)
 }
 
 // ListStated returns the sorted keys whose values are the user's. Of a stored experiment, which has all keys, only flags count.
@@ -53,7 +53,7 @@ func ListStated(c *Config) (keys []string) {
 		for path, o := range c.origins {
 			isFlagged = isFlagged || o.Flag != "" && (path == key || strings.HasPrefix(path, key+"."))
 		}
-		if isFlagged || c.isGiven(key) && !c.facts.text.isStored() {
+		if isFlagged || c.IsGiven(key) && !c.IsStored() {
 			keys = append(keys, key)
 		}
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/sections"
-	"github.com/kelvin-ebm/kelvin/pkg/states"
 )
 
 var nameForm = lazyregexp.New(`^[A-Za-z0-9_][A-Za-z0-9._-]{0,99}$`)
@@ -41,22 +40,12 @@ func (c *Config) Validate() error {
 	if err := c.validateLimits(); err != nil { // first, since other checks allocate by these numbers
 		return err
 	}
-	if c.Tempering.Chains == AllRows && !c.startsAtData() {
+	if c.Tempering.Chains == AllRows && !c.Loss.StartsAtData() {
 		return fmt.Errorf("tempering.chains: all under loss.kind: %s, want a number: a chain starts at every row under %s alone", c.Loss.Kind, plainCD)
 	}
-	if c.Train.Batch == AllRows || c.Tempering.Chains == AllRows { // the number of rows is not known yet: assume one that the shards can share
-		c = c.Clone()
-		c.countRows(usualBatch * max(1, c.Train.Split) * max(1, c.Tempering.Split))
-	}
-	if c.waitsForTable() || c.Loss.L2 == byTable { // the size of the data is not known yet: any will do
-		c = c.Clone()
-		c.CompleteTable(1, 1)
-		c.CompleteStates(states.Space{}, 1)
-	}
-	if c.hasMixtureReference() {
-		c = c.Clone()
-		c.dropStaleDefaults()
-	}
+	c = c.Clone()
+	c.assumeRows()
+	c.DropStaleDefaults()
 	if err := c.noiseClash(); err != nil {
 		if c.Model.TakesNoise() { // keys of another network must be known, so that an override can leave them out
 			return errors.Join(append(under("model", c.Model.Validate()), err)...)
@@ -83,14 +72,14 @@ func (c *Config) Validate() error {
 	errs = append(errs, under("model", model)...)
 	errs = append(errs, under("loss", c.Loss.Validate())...)
 	sampler := under("sampler", c.Sampler.Validate())
-	if c.discrete() {
+	if c.Data.Discrete() {
 		sampler = withoutRealKeys(sampler)
 	}
 	errs = append(errs, sampler...)
 	// Of these two checks only the first with faults is reported, since both can find the same. For discrete states, validateStates
 	// explains more.
 	checks := []func() clashes{c.validateFit, c.validateStates}
-	if c.discrete() {
+	if c.Data.Discrete() {
 		slices.Reverse(checks)
 	}
 	for _, check := range checks {
@@ -99,13 +88,12 @@ func (c *Config) Validate() error {
 			break
 		}
 	}
-	if c.unread("tempering") == "" {
+	if c.WhyUnread("tempering") == "" {
 		errs = append(errs, under("tempering", c.Tempering.Validate())...)
 		errs = append(errs, c.validateLadder()...)
 	}
 	errs = append(errs, c.validateTable()...)
 	errs = append(errs, c.validateStudent()...)
-	errs = append(errs, c.validateSpread()...)
 	errs = append(errs, c.validateNoise()...)
 	errs = append(errs, c.validateContext()...)
 	errs = append(errs, c.validateDomain()...)
@@ -133,15 +121,32 @@ func (c *Config) Validate() error {
 	return errors.Join(errs...)
 }
 
+// Auto stands for the word auto in the keys whose numbers follow the size of the data.
+const Auto = -1
+
+// assumeRows gives the keys that wait for the data some valid values.
+func (c *Config) assumeRows() {
+	const someRows = 128
+	c.CountRows(someRows * max(1, c.Train.Split) * max(1, c.Tempering.Split))
+	if value(c.Model.Components) == Auto {
+		c.Model.Components = new(pick(c.Data.HasContext(), 0, 1))
+	}
+	for _, weight := range []*float64{&c.Optimizer.WeightDecay, &c.Loss.L2} {
+		if *weight == Auto {
+			*weight = 0
+		}
+	}
+}
+
 func (c *Config) validateBuffer() (errs clashes) {
-	if !c.hasBuffer() {
+	if !c.Loss.KeepsBuffer() {
 		return nil
 	}
 	if c.Tempering.Chains > 0 {
 		errs = under("buffer", c.Buffer.Validate(c.Tempering.Chains))
 	}
-	errs.when(c.likeTorchEBM() && c.Buffer.Init != "normal", "buffer.init: %s under loss.compat: torchebm, want normal: the original fills its buffer with 0.01·N(0, I)", c.Buffer.Init)
-	errs.when(c.Buffer.Init == "reference" && !c.hasReference(), "buffer.init: reference needs a Gaussian to draw from, use tempering.path: linear with several rungs, model.base: gaussian, or init: normal")
+	errs.when(c.Loss.LikeTorchEBM() && c.Buffer.Init != "normal", "buffer.init: %s under loss.compat: torchebm, want normal: the original fills its buffer with 0.01·N(0, I)", c.Buffer.Init)
+	errs.when(c.Buffer.Init == "reference" && !c.HasReference(), "buffer.init: reference needs a Gaussian to draw from, use tempering.path: linear with several rungs, model.base: gaussian, or init: normal")
 	return errs
 }
 
@@ -249,3 +254,6 @@ func validateEvaluate(c sections.Evaluate) error {
 
 // maxPerStep is the limit of train.chain_steps and train.max_scans.
 const maxPerStep = 100_000
+
+// warmBases returns the values of train.warm_base.
+func warmBases() []string { return []string{"auto", "keep", "refit"} }

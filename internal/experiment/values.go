@@ -11,13 +11,8 @@ import (
 // A decision is the default that a key has got.
 type decision struct {
 	layer string
-	value string // see [Config.textOf]; a key with another value has been changed by a program
+	value string // see [Config.TextOf]; a key with another value has been changed by a program
 }
-
-const (
-	general   = "default" // names the layers that belong to no recipe
-	undecided = ""        // the value of a decision until schedules have their lengths
-)
 
 // keyFields has the index of the field of each key, such as seed and train.batch.
 var keyFields = sync.OnceValue(func() map[string][]int {
@@ -41,8 +36,8 @@ func (c *Config) field(path string) reflect.Value {
 	return reflect.ValueOf(c).Elem().FieldByIndex(keyFields()[path])
 }
 
-// textOf returns the value of a key as YAML, which unlike the value shares no pointer or list with it.
-func (c *Config) textOf(path string) string {
+// TextOf returns the value of a key as YAML, which unlike the value shares no pointer or list with it.
+func (c *Config) TextOf(path string) string {
 	text, err := flow(c.field(path))
 	if err != nil { // Validate reports numbers that are not finite.
 		return err.Error()
@@ -50,60 +45,21 @@ func (c *Config) textOf(path string) string {
 	return text
 }
 
-// take copies a key from another experiment, with its decision.
-func (c *Config) take(from *Config, path string) {
-	c.field(path).Set(from.field(path))
-	delete(c.defaults, path)
-	if d, ok := from.defaults[path]; ok {
-		c.defaults[path] = d
-	}
-}
-
-// isSet reports whether a key has a value: from the file, a flag, a program, or as a default.
-func (c *Config) isSet(path string) bool {
+// IsSet reports whether a key has a value: from the file, a flag, a program, or as a default.
+func (c *Config) IsSet(path string) bool {
 	_, stated := c.origins[path]
 	_, decided := c.defaults[path]
 	return stated || decided || !c.field(path).IsZero()
 }
 
-// hasDefault reports whether a key has got a default, and still has it.
-func (c *Config) hasDefault(path string) bool {
+// HasDefault reports whether a key has got a default, and still has it.
+func (c *Config) HasDefault(path string) bool {
 	d, ok := c.defaults[path]
-	return ok && (d.value == undecided || d.value == c.textOf(path))
+	return ok && (d.value == undecided || d.value == c.TextOf(path))
 }
 
-// isGiven reports whether the value of a key is the user's.
-func (c *Config) isGiven(path string) bool { return c.isSet(path) && !c.hasDefault(path) }
-
-// IsGiven reports whether the value of a key, such as data.test_fraction, is the user's and no default.
-func IsGiven(c *Config, path string) bool { return c.isGiven(path) }
-
-// fill sets a key to its default unless it has a value. into is the key's field, so that the compiler checks the type.
-func fill[T any](c *Config, path string, into *T, value T) {
-	if !c.isSet(path) {
-		*into = value
-		c.defaults[path] = decision{layer: c.layer}
-	}
-}
-
-// fillValue is [fill] for a value of reflection.
-func (c *Config) fillValue(path string, value reflect.Value) {
-	if !c.isSet(path) {
-		c.field(path).Set(value)
-		c.defaults[path] = decision{layer: c.layer}
-	}
-}
-
-// fillSection takes the defaults that the package of a section gives it.
-func (c *Config) fillSection(name string, withDefaults any) {
-	section := reflect.ValueOf(withDefaults)
-	_, keys := fields(section.Type())
-	for key, i := range keys {
-		if !section.Field(i).IsZero() {
-			c.fillValue(join(name, key), section.Field(i))
-		}
-	}
-}
+// IsGiven reports whether the value of a key is the user's.
+func (c *Config) IsGiven(path string) bool { return c.IsSet(path) && !c.HasDefault(path) }
 
 // Line returns the line of the experiment's file that sets a key. ok is false if the key is not set, or if a program or a flag sets it or a
 // part of it.
@@ -136,3 +92,27 @@ func pick[T any](condition bool, yes, no T) T {
 	}
 	return no
 }
+
+// IsStated reports whether a flag or a file that a person wrote sets a key.
+func (c *Config) IsStated(path string) bool {
+	_, fromFile := c.Line(path)
+	return c.IsWritten(path) && (!fromFile || c.text == byHand)
+}
+
+// Forget lets a key count as a program's, although the file or a flag has set it.
+func (c *Config) Forget(path string) { delete(c.origins, path) }
+
+// IsWritten reports whether the file or a flag sets a key, or a part of one such as loss.coupling.kind.
+func (c *Config) IsWritten(path string) bool { return c.origins[path] != Origin{} }
+
+// IsZero reports whether a key is off or empty.
+func (c *Config) IsZero(path string) bool { return c.field(path).IsZero() }
+
+// Unset turns a key off, as if nobody had set it.
+func (c *Config) Unset(path string) {
+	c.field(path).SetZero()
+	c.Forget(path)
+}
+
+// Count returns the field of a key that is a whole number.
+func (c *Config) Count(path string) *int { return c.field(path).Addr().Interface().(*int) }

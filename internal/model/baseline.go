@@ -96,7 +96,7 @@ func (st studentMixtures) hasLargeBaseline() bool {
 		return false
 	}
 	_, _, _, isImage := m.Data.Image()
-	return m.fittedMixture() != nil || m.Config.CheckRecipe().Level >= experiment.RecipeAllowsMixture && !isImage && m.Data.Law == nil
+	return m.fittedMixture() != nil || m.Config.Recipe().Level >= experiment.RecipeAllowsMixture && !isImage && m.Data.Law == nil
 }
 
 // CompareMixtures returns by how many nats the large mixture makes each of some states [n·dim] more likely than the small one does, [n]; nil

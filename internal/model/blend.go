@@ -43,7 +43,7 @@ var errNoBeta = advice.Keyf(BlendKey, "true, and no β has been chosen for these
 func WhyNoBlend(m *Model) string {
 	const leaveOut = "leave the key out"
 	trained := cmp.Or(m.trainedWith, m.Config) // The settings of a question do not change the model.
-	switch status := trained.CheckRecipe(); {
+	switch status := trained.Recipe(); {
 	case m.Kind() == Table || m.Kind() == Plain && m.Mixture != nil:
 		return "the network corrects a mixture already: " + leaveOut + ", or train it with model.base: flat"
 	case m.molecule != nil:

@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/terms"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -67,24 +68,13 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	if err := cfg.CheckChosen(); err != nil {
 		return nil, err
 	}
-	if o.Data != nil {
-		own, err := withContextOf(cfg, o.Data)
-		if err != nil {
-			return nil, err
-		}
-		cfg = experiment.ForOwnRows(own)
+	own, err := recipes.WithParts(cfg, network, loss, o.Data)
+	if err != nil {
+		return nil, err
 	}
-	if network != nil {
-		cfg = cfg.ForOwnNetwork()
+	if cfg = own; models.AsEnergyOfStates(network) != nil {
+		cfg = onBaseOf(given, cfg)
 	}
-	if loss != nil {
-		cfg = cfg.ForOwnLoss(loss)
-	}
-	if isEnergyOfStates(network) {
-		cfg = cfg.ForOwnEnergy(models.NumParams(network))
-		cfg = onBaseOf(given, cfg).ForPlainEnergyOn(network.(models.Energy), o.Data)
-	}
-	cfg = experiment.ForOwnField(cfg, network, o.Data)
 	r := rowReader{facts: facts}
 	if err := r.read(cfg, o, given, rows); err != nil {
 		return nil, err
@@ -109,7 +99,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	cfg = cfg.Clone()
 	m.chooseShards(cfg, o)
 	CompleteBlocks(cfg, data)
-	completeForRows(cfg, data, n)
+	completeForRows(cfg, data, n, network)
 	m.Config, m.Steps = cfg, cfg.TotalSteps(n)
 	kept := sync.OnceValues(func() ([]checkpoint.Tensor, error) {
 		f, err := m.Facts()
@@ -131,7 +121,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	default:
 		m.batches = datasets.NewWeightedBatcher(data.Weights, cfg.Train.Batch, cfg.Seed)
 	}
-	m.kind, m.Own = chooseKind(cfg, data.Space.Discrete(), network, given), network != nil
+	m.kind, m.Own = cfg.Recipe().Kind, network != nil
 	if err := m.buildNetwork(network, given); err != nil {
 		return nil, err
 	}
@@ -193,11 +183,10 @@ func (m *Model) adaptLoss(isOfSection bool) error {
 	return newPlainRecipe(m).confineLoss(bare)
 }
 
-// completeForRows gives an experiment the values that follow from the form of the data and the number n of their training rows.
-func completeForRows(cfg *experiment.Config, data *datasets.Dataset, n int) {
-	cfg.Complete(n)
-	cfg.CompleteTable(n, normalDim(cfg, data))
-	cfg.CompleteStates(data.Space, effectiveRows(data.Weights, n))
+// completeForRows gives an experiment the values that follow from the form of the data and the number n of their training rows. own is the
+// caller's network, or nil.
+func completeForRows(cfg *experiment.Config, data *datasets.Dataset, n int, own models.Network) {
+	recipes.Complete(cfg, recipes.Sizes{Rows: n, Weight: effectiveRows(data.Weights, n), Dim: normalDim(cfg, data), Space: data.Space}, own)
 }
 
 // buildNetwork sets Classes and Network. own is the caller's network and stored has the constants of a trained model; either may be nil.

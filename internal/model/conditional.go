@@ -50,18 +50,6 @@ func (cx Contexts) Dim() int {
 // Mixture returns the mixture density network that is the reference of a conditional model, its base, or both; nil if it has none.
 func (cx Contexts) Mixture() *mdn.Network { return cx.mixture }
 
-// withContextOf returns the experiment for the caller's own rows: if these have contexts, with a key data.context and the defaults that
-// follow from it.
-func withContextOf(cfg *experiment.Config, data *datasets.Dataset) (*experiment.Config, error) {
-	switch has, named := data.Context != nil, len(cfg.Data.Context) > 0; {
-	case has == named:
-		return cfg, nil
-	case named:
-		return nil, advice.Keyf("data.context", "%v, and the caller's rows have no Context: give them one, or leave the key out", cfg.Data.Context)
-	}
-	return cfg.ForOwnContext(len(data.Context.Shape) > 1)
-}
-
 func (m conditionalRecipe) fit(stored *Constants) (models.Fit, error) {
 	if err := m.checkContexts(); err != nil {
 		return models.Fit{}, err

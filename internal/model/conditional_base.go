@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
 	"github.com/kelvin-ebm/kelvin/internal/support/notice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -57,7 +58,7 @@ func (m conditionalRecipe) trialGain(states *datasets.Dataset, base string) (flo
 	held := states.Validation
 	return recentTrials.Of(slices.Concat(m.contexts.mixture.Numbers(), states.Rows, states.Context.Rows, held.Rows, held.Context.Rows), text, func() (float64, error) {
 		notice.Say("trying a network on the base " + base)
-		cfg, err := experiment.Parse("trial", []byte(text), nil)
+		cfg, err := recipes.Parse("trial", []byte(text), nil)
 		if err != nil {
 			return 0, err
 		}

@@ -146,7 +146,7 @@ func (ins inspector) noteCorrelation(rows []float64) []advice.Finding {
 	m := ins.model
 	dim := m.Data.Dim
 	n := len(rows) / dim
-	if m.Kind() != Plain || !m.Config.CheckRecipe().IsPlain || m.domain != nil || n < minRowsPerDim*dim || m.whitener().isWhitened() {
+	if m.Kind() != Plain || !m.Config.Recipe().IsPlain || m.domain != nil || n < minRowsPerDim*dim || m.whitener().isWhitened() {
 		return nil
 	}
 	var correlations mat.SymDense

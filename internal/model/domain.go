@@ -12,8 +12,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/recipes/measure"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -61,7 +61,7 @@ func (m plainRecipe) setDomain(stored *Constants) error {
 			ofPotential = m.model.findIgnored()
 		}
 		m.model.projectRows(ofPotential)
-		m.model.domain, _ = domain.Intersect(bounds, ofPotential.AddConstraints(experiment.FindSubspace(m.model.Data).Subspace())) // [Model.Conditioning] warns of a subspace that is not used.
+		m.model.domain, _ = domain.Intersect(bounds, ofPotential.AddConstraints(measure.FindSubspace(m.model.Data).Subspace())) // [Model.Conditioning] warns of a subspace that is not used.
 		if err := m.model.moleculeFitter().findTree(ofPotential); err != nil {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
 
@@ -50,5 +51,5 @@ func (m *Model) FitOf(saved *Facts) (*Facts, error) {
 
 // WithFit builds the model of driven chains again, with the result of [Model.FitOf]. Chains that had a Gaussian as their reference keep it.
 func WithFit(m *Model, fit *Facts) (*Model, error) {
-	return BuildFrom(m.Config.ForOwnLoop(fit.reference != nil), Own{}, fit, true)
+	return BuildFrom(recipes.WithOwnLoop(m.Config, fit.reference != nil), Own{}, fit, true)
 }

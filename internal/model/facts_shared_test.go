@@ -13,13 +13,14 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 )
 
 func experimentOn(t *testing.T, dir, data string) *experiment.Config {
 	t.Helper()
-	cfg, err := experiment.Parse(filepath.Join(dir, "x.yaml"), []byte("data: "+data+"\nmodel: {kind: mlp, hidden: [4]}\nloss: {kind: parallel_tempering_cd}\ntrain: {steps: 4, batch: 8}\n"), nil)
+	cfg, err := recipes.Parse(filepath.Join(dir, "x.yaml"), []byte("data: "+data+"\nmodel: {kind: mlp, hidden: [4]}\nloss: {kind: parallel_tempering_cd}\ntrain: {steps: 4, batch: 8}\n"), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

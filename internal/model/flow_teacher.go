@@ -70,7 +70,7 @@ func (m *Model) teacherWeights(path string) ([]float32, *datasets.Affine, error)
 // dataConfig returns the configuration of a training without chains on a backend.
 func (m *Model) dataConfig(b *backend.Backend) engine.DataConfig {
 	cfg := m.data
-	if m.Kind() == Plain && m.Config.CheckRecipe().IsPlain { // The loss sees the energy that the ladder measures.
+	if m.Kind() == Plain && m.Config.Recipe().IsPlain { // The loss sees the energy that the ladder measures.
 		cfg = cfg.WithEnergyOf(m.training().Spec)
 	}
 	if m.teacher != nil {

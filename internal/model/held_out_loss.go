@@ -2,7 +2,6 @@ package model
 
 import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -12,7 +11,7 @@ import (
 // IsValidatedByLoss reports whether held-out rows judge a model by its loss, in place of a likelihood: a field, an energy of equilibrium
 // matching, or one of score matching on images without a base.
 func IsValidatedByLoss(m *Model) bool {
-	return m.Field() != nil || m.Config.Loss.Teaches() == losses.Descent || experiment.MatchesScoresWithoutBase(m.Config) && m.whitener().readsImages()
+	return m.Field() != nil || m.Config.Loss.Teaches() == losses.Descent || m.Config.Recipe().IsUnconfined && m.whitener().readsImages()
 }
 
 // CountHeldOutBatches returns the batches of [NewHeldOutLoss]. Each costs about a third of a training step.

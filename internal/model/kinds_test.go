@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -63,7 +64,7 @@ func TestEveryKindTrains(t *testing.T) {
 func settle(text, set string) ([]string, error) {
 	sets := []string{set}
 	for {
-		_, err := experiment.Parse("test.yaml", []byte(strings.ReplaceAll(text, "KIND", backend.Go)), sets)
+		_, err := recipes.Parse("test.yaml", []byte(strings.ReplaceAll(text, "KIND", backend.Go)), sets)
 		faults, wrong := errors.AsType[*experiment.Error](err)
 		if !wrong {
 			return sets, err

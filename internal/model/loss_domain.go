@@ -92,7 +92,7 @@ func (m plainRecipe) chooseWallWidths() ([]float64, error) {
 		return nil, advice.Keyf("data", "%w", err)
 	}
 	noise, widths := 0.0, make([]float64, len(columns.Std))
-	if cfg := m.model.Config; cfg.StatesNoise() {
+	if cfg := m.model.Config; cfg.Loss.StatesNoise() {
 		noise = findLargestNoise(cfg.Loss)
 	}
 	for j, std := range columns.Std {

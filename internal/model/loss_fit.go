@@ -39,7 +39,7 @@ const smallNoise, minNoise = 0.1, 0.01
 // checkNoise returns an error if a stated σ is far too small for the rows. Only their mixture tells how narrow their modes are.
 func (m plainRecipe) checkNoise() error {
 	cfg, q := m.model.Config, m.model.fittedMixture()
-	if q == nil || !cfg.StatesNoise() {
+	if q == nil || !cfg.Loss.StatesNoise() {
 		return nil
 	}
 	key := "loss.sigma"

@@ -23,7 +23,7 @@ const noiseOfModes = 0.2
 // stated width stays in the units of the rows, and its loss only gets a factor. Its errors include those of [plainRecipe.checkLoss].
 func (wh whitener) whitenLoss() error {
 	m, cfg := wh.model, wh.model.Config
-	if err := newPlainRecipe(m).checkLoss(); err != nil || !cfg.WhitensLoss() || m.Kind() != Plain {
+	if err := newPlainRecipe(m).checkLoss(); err != nil || !cfg.Recipe().WhitensLoss || m.Kind() != Plain {
 		return err
 	}
 	columns, err := m.gaussian(1)
@@ -41,17 +41,22 @@ func (wh whitener) whitenLoss() error {
 	width := 1.0 // of the rows, in the units of the loss
 	switch l := loss.Loss.(type) {
 	case losses.EnergyMatching:
-		if cfg.StatesNoise() {
+		if cfg.Loss.StatesNoise() {
 			loss.StatedNoise = "smoothing"
 		}
 	case losses.DenoisingScoreMatching:
 		sigma := findLargestNoise(cfg.Loss.WithDefaults())
-		if cfg.StatesNoise() {
+		if cfg.Loss.StatesNoise() {
 			loss.Frame = nil
 			loss.Antithetic = sigma < smallNoise*measureModeWidth(q)
 			width = float64(float32(stat.GeometricMean(columns.Std, nil)))
 		} else {
-			sigma = min(sigma, float64(float32(noiseOfModes*measureModeWidth(q)/loss.Frame.Width())))
+			recipe := cfg.Recipe()
+			if m.facts == nil || recipe.Sigma == 0 { // A trained model has stored it, unless an earlier version or a cluster has trained it.
+				recipe.Sigma = min(sigma, float64(float32(noiseOfModes*measureModeWidth(q)/loss.Frame.Width())))
+				cfg.SetRecipe(recipe)
+			}
+			sigma = recipe.Sigma
 			l.Sigma, err = schedules.Constant(sigma).Build()
 			loss.Loss = l
 		}

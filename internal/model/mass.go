@@ -6,6 +6,8 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
@@ -16,7 +18,7 @@ func (m *Model) setMass(spec *engine.Spec) (err error) {
 	if !spec.Sampler.Mass.FollowsData() {
 		return nil
 	}
-	takesMass := isMALAOrHMC(spec.Sampler)
+	takesMass := spec.Sampler.TakesProposals()
 	if takesMass && spec.Reference != nil && ReferenceMixture(m) != nil && !m.ownKernel {
 		return nil // The chains take the covariance of its components.
 	}
@@ -28,9 +30,6 @@ func (m *Model) setMass(spec *engine.Spec) (err error) {
 	spec.Sampler = spec.Sampler.WithDefaults()
 	return err
 }
-
-// isMALAOrHMC reports whether a sampler is one of the two that take a mass and independence proposals.
-func isMALAOrHMC(s samplers.Config) bool { return s.Kind == "mala" || s.Kind == "hmc" }
 
 // dataMass returns the mass for the training rows with their noise, see [massFor].
 func (m *Model) dataMass() (samplers.Mass, error) {
@@ -50,7 +49,7 @@ func (m *Model) completeMass() {
 		return
 	}
 	if mass, err := m.dataMass(); err == nil && mass != nil { // the recipe reports faults of the rows
-		m.Config.CompleteMass()
+		*m.Config = *recipes.Revise(m.Config, func(in *experiment.Inputs) { in.Own.NeedsMass = true })
 	}
 }
 

@@ -17,7 +17,7 @@ func (m plainRecipe) setMixtureBase(stored *Constants) error {
 	case stored != nil && stored.Mixture != nil && stored.ellipsoid != nil:
 		m.model.Mixture = stored.Mixture
 		m.model.ellipsoid = stored.ellipsoid
-	case stored == nil && m.model.Config.Model.Base == "mixture" && m.model.Config.CheckRecipe().IsPlain:
+	case stored == nil && m.model.Config.Model.Base == "mixture" && m.model.Config.Recipe().IsPlain:
 		fitted, err := m.model.fitBaseMixture()
 		if err != nil {
 			return err

@@ -47,7 +47,7 @@ func (mf moleculeFitter) findTree(ofPotential *domain.Domain) error {
 	if errors.As(err, new(molecule.FixedDistanceError)) && cfg.Loss.Chains() {
 		return advice.Keyf("data", "%s: %w: leave out one atom of each such pair, such as the hydrogens, or simulate without constraints", m.Data.Name, err)
 	}
-	status := cfg.CheckRecipe()
+	status := cfg.Recipe()
 	if found == nil || !status.IsPlain || status.Level < experiment.RecipeWall || cfg.Model.Base != flatBase {
 		return nil
 	}

@@ -128,8 +128,8 @@ func TestWhichFramesAndOptionsGetInternalCoordinates(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", option, err)
 		}
-		if model.IsMolecule(m) != want || want && (m.Config.CheckRecipe().Level != experiment.WholeRecipe || m.Config.Model.Blend) {
-			t.Errorf("%s: a molecule: %t, with %+v", option, model.IsMolecule(m), m.Config.CheckRecipe())
+		if model.IsMolecule(m) != want || want && (m.Config.Recipe().Level != experiment.WholeRecipe || m.Config.Model.Blend) {
+			t.Errorf("%s: a molecule: %t, with %+v", option, model.IsMolecule(m), m.Config.Recipe())
 		}
 	}
 	if m, err := buildBeads(t, 5); err != nil || model.IsMolecule(m) || m.Config.Tempering.Rungs <= 3 {

@@ -113,7 +113,7 @@ func (m noiseRecipe) wrap(network models.Network, fit models.Fit) (models.Networ
 	if !m.model.Own {
 		return network, nil
 	}
-	if isEnergyOfStates(network) {
+	if models.AsEnergyOfStates(network) != nil {
 		around, err := fit.AroundGaussian(network.(models.Energy))
 		if err != nil {
 			return nil, advice.Keyf("model", "%w", err)

@@ -26,13 +26,6 @@ func innerOf(n models.Network) models.Energy {
 	return nil
 }
 
-// isEnergyOfStates reports whether a caller's network is an energy without a noise level.
-func isEnergyOfStates(n models.Network) bool {
-	_, energy := n.(models.Energy)
-	_, conditional := n.(models.NoiseConditional)
-	return energy && !conditional
-}
-
 // DescribeAround says what was added around the user's network to put it on noise levels; "" if nothing was.
 func (n NoisePath) DescribeAround() string {
 	if n.Network == nil {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -32,7 +33,7 @@ func imagesExperiment(t *testing.T, sets ...string) *experiment.Config {
 	if err := datasets.WriteNPZ(file, []datasets.Array{{Name: "x", Shape: []int{n, side, side}, Data: x}}); err != nil {
 		t.Fatal(err)
 	}
-	cfg, err := experiment.ParseLocal(filepath.Join(dir, "e.yaml"), []byte("data: {path: x.npz, test_fraction: 0}\nbackend: {kind: go}"), sets)
+	cfg, err := recipes.ParseLocal(filepath.Join(dir, "e.yaml"), []byte("data: {path: x.npz, test_fraction: 0}\nbackend: {kind: go}"), sets)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -117,10 +117,10 @@ func TestOnlyKeysTurnOffTheRecipeOfADenseNetwork(t *testing.T) {
 				t.Fatal(err)
 			}
 			c, notes := m.Config, fmt.Sprint(m.Config.Notes())
-			if status := c.CheckRecipe(); status.Obstacle != tc.obstacle || strings.Contains(notes, tc.obstacle+" turns off") != (tc.obstacle != "") {
+			if status := c.Recipe(); status.Obstacle != tc.obstacle || strings.Contains(notes, tc.obstacle+" turns off") != (tc.obstacle != "") {
 				t.Errorf("%d rows, %s: %+v with the notes %s, want the obstacle %q", rows, tc.options, status, notes, tc.obstacle)
 			}
-			isWhole := c.CheckRecipe().Level == experiment.WholeRecipe && c.Optimizer.Kind == "soap" && c.Train.ScorePrior > 0 && c.Train.SearchPoints > 0
+			isWhole := c.Recipe().Level == experiment.WholeRecipe && c.Optimizer.Kind == "soap" && c.Train.ScorePrior > 0 && c.Train.SearchPoints > 0
 			if tc.obstacle == "" && (!isWhole || c.Model.Base != base || c.Model.Blend != (base == "student")) {
 				t.Errorf("%d rows, %s: model %+v, train %+v, want the whole recipe on the base %s", rows, tc.options, c.Model, c.Train, base)
 			}

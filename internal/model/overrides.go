@@ -3,26 +3,27 @@ package model
 import (
 	"cmp"
 
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/sections"
 )
 
-// With returns a copy of a trained model with other settings for sampling and evaluating it, see [experiment.Config.ForSampling]. Lengths
+// With returns a copy of a trained model with other settings for sampling and evaluating it, see [recipes.OverrideSampling]. Lengths
 // that are set here are used as they are, whatever the experiment's evaluate.budget.
 func (m *Model) With(sets []string) (*Model, error) {
 	if len(sets) == 0 {
 		return m, nil
 	}
-	cfg, err := m.Config.ForSampling(sets)
+	cfg, err := recipes.OverrideSampling(m.Config, sets)
 	if err != nil {
 		return nil, err
 	}
 	if m.IsShortRun() && cfg.Tempering.Rungs != m.Config.Tempering.Rungs {
 		return nil, advice.Keyf("tempering.rungs", "a short-run model is sampled by the chains of its training, which have no ladder: leave it out")
 	}
-	cfg.Complete(m.TrainingRows())
+	recipes.CompleteLength(cfg, m.TrainingRows())
 	out := *m
 	out.Config = cfg
 	if own := m.Config.Tempering; cfg.Tempering.Chains != own.Chains || cfg.Tempering.Rungs != own.Rungs {

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -14,7 +14,7 @@ func TestOwnNetworkOnAnAlignment(t *testing.T) {
 	if err := os.WriteFile("family.fasta", []byte(">a\nACG\n>b\nUUA\n>c\nGCA\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	cfg, err := experiment.ParseLocal("e.yaml", []byte("data: {path: family.fasta, test_fraction: 0}\ntrain: {steps: 5}"), nil)
+	cfg, err := recipes.ParseLocal("e.yaml", []byte("data: {path: family.fasta, test_fraction: 0}\ntrain: {steps: 5}"), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

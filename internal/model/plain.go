@@ -71,7 +71,7 @@ func (m plainRecipe) noteFewValues() {
 	const inspectedRows, maxValues, minRowsPerValue, maxNames = 2000, 30, 10, 10
 	d := m.model.Data
 	isArray := len(d.Columns) != d.Dim
-	if m.model.ownRows || d.N() == 0 || isArray && (m.model.Kind() != Plain || !m.model.Config.CheckRecipe().IsPlain || m.model.Config.Loss.DataNoise > 0) {
+	if m.model.ownRows || d.N() == 0 || isArray && (m.model.Kind() != Plain || !m.model.Config.Recipe().IsPlain || m.model.Config.Loss.DataNoise > 0) {
 		return
 	}
 	var few []string

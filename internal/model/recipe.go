@@ -10,58 +10,29 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// Kind names a recipe.
-type Kind string
+// Kind says how a model is put together.
+type Kind = experiment.Kind
 
-// The recipes. Image shapes, short-run chains and ladders of past models are options within them.
+// The kinds of models.
 const (
-	Plain    Kind = "plain"    // an energy of real numbers, whose network gets the rows as they are
-	Table    Kind = "table"    // an energy that corrects a Gaussian mixture, usually of transformed columns
-	Noise    Kind = "noise"    // an energy E(x, σ), whose rungs are noise levels
-	Scales   Kind = "scales"   // an energy that corrects a scale mixture of small images with noise
-	Discrete Kind = "discrete" // an energy of bits or categories
-	Flow     Kind = "flow"     // a vector field, which has no energy
-
-	Conditional Kind = "conditional" // an energy E(y | x) or a field, for rows with contexts
+	Plain, Table, Noise, Scales = experiment.Plain, experiment.Table, experiment.Noise, experiment.Scales
+	Discrete, Flow, Conditional = experiment.Discrete, experiment.Flow, experiment.Conditional
 )
 
-// KindOf returns the recipe that an experiment gets with the data and the network that it names.
-func KindOf(cfg *experiment.Config) Kind {
-	return chooseKind(cfg, cfg.Data.StateKind() != "real", nil, nil)
-}
-
-// chooseKind is the one place where the recipe is chosen. discrete says whether the data are bits or categories. own is the caller's
-// network and stored has the constants of a trained model; either may be nil.
-func chooseKind(cfg *experiment.Config, discrete bool, own models.Network, stored *Constants) Kind {
-	_, ownField := own.(models.Field)
+// Kind returns that of the experiment's recipe. For a model that has only rows, these decide.
+func (m *Model) Kind() Kind {
+	_, isField := m.Network.(models.Field)
 	switch {
-	case len(cfg.Data.Context) > 0:
-		return Conditional
-	case discrete:
+	case m.kind != "":
+		return m.kind
+	case m.Data.Space.Discrete():
 		return Discrete
-	case cfg.Tempering.Path == tempering.PathNoise:
-		return Noise
-	case ownField || own == nil && cfg.Model.IsField():
+	case isField:
 		return Flow
-	case own != nil || !cfg.Loss.Chains():
-		return Plain
-	case cfg.Model.Kind == "experts":
-		return Scales
-	case stored == nil && cfg.Model.Base == "mixture" && !cfg.CheckRecipe().IsPlain, stored != nil && stored.Mixture != nil && stored.ellipsoid == nil:
-		return Table
 	}
 	return Plain
-}
-
-// Kind returns the recipe of the model. One that was not made by [Build] has no fitted constants, so only its data decide.
-func (m *Model) Kind() Kind {
-	if m.kind == "" {
-		return chooseKind(&experiment.Config{}, m.Data.Space.Discrete(), m.Network, nil)
-	}
-	return m.kind
 }
 
 // recipe returns the implementation of the model's kind. It is not stored, since models are copied with other rows and settings.

@@ -58,7 +58,7 @@ func (m plainRecipe) setReference(spec *engine.Spec, stored *Constants) error {
 	}
 	if m.model.Mixture != nil {
 		// As base and reference at once it is evaluated only once, but then it decides the units of the chains.
-		if m.model.hasPlainMixture() && spec.Sampler.Mass.FollowsData() && isMALAOrHMC(spec.Sampler) && !m.model.ownKernel {
+		if m.model.hasPlainMixture() && spec.Sampler.Mass.FollowsData() && spec.Sampler.TakesProposals() && !m.model.ownKernel {
 			spec.Mixture = m.model.Mixture
 			m.model.proposeFromReference(spec)
 			return nil
@@ -126,7 +126,7 @@ func (m plainRecipe) fitReference(spec *engine.Spec, fitsWall bool) error {
 
 // proposeFromReference gives chains on a ladder from a mixture at least one independence proposal, which is how they change their mode.
 func (m *Model) proposeFromReference(spec *engine.Spec) {
-	if m.hasPlainMixture() && spec.Reference != nil && isMALAOrHMC(spec.Sampler) {
+	if m.hasPlainMixture() && spec.Reference != nil && spec.Sampler.TakesProposals() {
 		spec.Sampler.Independent = max(1, spec.Sampler.Independent)
 	}
 }

@@ -33,7 +33,7 @@ func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regulari
 		return regularise.New(c)
 	}
 	q, in, wall := m.fittedMixture(), m.coordinates, withoutBlend(m.chains.Spec).Flat
-	if m.Config.CheckRecipe().Level < experiment.RecipeWall || q == nil || wall == nil || m.Data.N() == 0 { // A trained model may lack these.
+	if m.Config.Recipe().Level < experiment.RecipeWall || q == nil || wall == nil || m.Data.N() == 0 { // A trained model may lack these.
 		return nil
 	}
 	wall = wall.Reduce(in, m.Data.Dim)
@@ -46,7 +46,7 @@ func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regulari
 		Rows:         func(n int) []float64 { return in.Select(subset.Representative(m.Data, n, m.Config.Seed)) },
 		Outliers:     func() [][]float64 { return FindOutliers(m, wall) },
 		Prior:        prior,
-		WeakFrom:     experiment.FindSecondPhase(m.Config),
+		WeakFrom:     m.Config.Recipe().SecondPhase,
 		SearchPoints: searchPoints,
 		Seed:         seed,
 	})

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -29,7 +30,7 @@ const (
 // runs on the Go backend, whose bits are the same on every machine and for any replicas. Its only error is that of the context, since the
 // training reports its own faults.
 func MeasureRungs(ctx context.Context, m *Model) (rungs int, note string, err error) {
-	if !m.Config.LeavesRungsOpen() || m.Steps/stepsPerPilotStep < minPilotSteps {
+	if !recipes.LeavesRungsOpen(m.Config) || m.Steps/stepsPerPilotStep < minPilotSteps {
 		return 0, "", nil
 	}
 	barrier, steps, err := m.measureBarrier(ctx)

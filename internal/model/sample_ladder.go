@@ -23,7 +23,7 @@ func SampledRungs(m *Model) int {
 	c := m.Config
 	_, lacksValue := m.Network.(models.GradientOnly)
 	hasDensity := m.Kind() == Plain && c.Sampler.Adjusted() && !m.NoLaw && !lacksValue && m.WhyNoDensity() == ""
-	if hasDensity && (c.CheckRecipe().IsPlain || m.Data.Dim > MaxQuadratureDim) {
+	if hasDensity && (c.Recipe().IsPlain || m.Data.Dim > MaxQuadratureDim) {
 		return MeasuredRungs(m)
 	}
 	return c.Tempering.Rungs

@@ -2,6 +2,7 @@ package model
 
 import (
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -9,22 +10,22 @@ import (
 
 // A Division says how a new run uses its replicas.
 type Division struct {
-	Replicas int // for [experiment.Config.ChooseShards]
+	Replicas int // for [recipes.ChooseShards]
 	Rungs    int // see [MeasureRungs]; 0 for the default
 	Growth   experiment.Growth
-	Groups   int  // that average their gradients, see [experiment.Config.ChooseGroups]; 0 for none
+	Groups   int  // that average their gradients, see [recipes.ChooseGroups]; 0 for none
 	Delay    bool // their averaging.delay
 }
 
 // apply divides an experiment. It returns the note about the shards, and why there are no groups although d has some.
 func (d Division) apply(cfg *experiment.Config, rows int, coupled string) (note, whyNoGroups string) {
-	cfg.ChooseRungs(d.Rungs)
+	recipes.ChooseRungs(cfg, d.Rungs)
 	if d.Growth != (experiment.Growth{}) {
-		cfg.Grow(d.Growth)
+		recipes.Grow(cfg, d.Growth)
 	}
-	note = cfg.ChooseShards(d.Replicas, rows, coupled)
+	note = recipes.ChooseShards(cfg, d.Replicas, rows, coupled)
 	if d.Groups > 1 {
-		whyNoGroups = cfg.ChooseGroups(d.Groups, 1)
+		whyNoGroups = recipes.ChooseGroups(cfg, d.Groups, 1)
 		cfg.Averaging.Delay = cfg.Averaging.Delay || d.Delay && whyNoGroups == ""
 	}
 	return note, whyNoGroups
@@ -33,7 +34,7 @@ func (d Division) apply(cfg *experiment.Config, rows int, coupled string) (note,
 // sharding is what a model keeps of its division.
 type sharding struct {
 	undivided  *experiment.Config
-	coupled    string // see [experiment.Config.ChooseShards]
+	coupled    string // see [recipes.ChooseShards]
 	note       string
 	layoutNote runlog.Note
 }
@@ -62,7 +63,7 @@ func Undivided(m *Model) *experiment.Config { return m.sharding.undivided }
 
 // chooseShards divides the experiment of a model whose rows have been read.
 func (m *Model) chooseShards(cfg *experiment.Config, o Own) {
-	cfg.ChooseRungs(o.division.Rungs) // All divisions have these.
+	recipes.ChooseRungs(cfg, o.division.Rungs) // All divisions have these.
 	s := sharding{undivided: cfg.Clone()}
 	if l, ok := o.Loss.(losses.Coupled); ok && l.Coupled() != "" {
 		s.coupled = "loss." + l.Coupled()
@@ -80,7 +81,7 @@ func Redivide(m *Model, d Division) *Model {
 	if _, why := d.apply(out.Config, rows, m.sharding.coupled); why != "" {
 		return nil
 	}
-	out.Config.Complete(rows)
+	recipes.CompleteLength(out.Config, rows)
 	out.Steps = out.Config.TotalSteps(rows)
 	out.chains.Spec.Chains = out.Config.Tempering.Chains
 	out.chains.Spec.Pool = max(out.Config.Tempering.Chains, out.Config.Buffer.Size)

@@ -9,7 +9,7 @@ import (
 	"github.com/gomlx/gomlx/ml/layers"
 	ml "github.com/gomlx/gomlx/ml/model"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -23,7 +23,7 @@ func buildWithTails(t *testing.T, activate func(*graph.Node) *graph.Node) (*Mode
 	if err != nil {
 		t.Fatal(err)
 	}
-	cfg, err := experiment.ParseLocal("e.yaml", []byte("data: {dataset: two_moons}\nmodel: {base: flat}\ntrain: {steps: 5}"), nil)
+	cfg, err := recipes.ParseLocal("e.yaml", []byte("data: {dataset: two_moons}\nmodel: {base: flat}\ntrain: {steps: 5}"), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

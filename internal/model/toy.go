@@ -22,7 +22,7 @@ func ToyRows(cfg *experiment.Config) int {
 func CompleteToy(cfg *experiment.Config) *experiment.Config {
 	dim, _, _ := cfg.Data.Generated()
 	cfg = cfg.Clone()
-	completeForRows(cfg, &datasets.Dataset{Dim: dim}, ToyRows(cfg))
+	completeForRows(cfg, &datasets.Dataset{Dim: dim}, ToyRows(cfg), nil)
 	return cfg
 }
 
@@ -46,5 +46,5 @@ func ToyForPictures(cfg *experiment.Config, n int) (*Model, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Model{Config: cfg, Data: data, Test: test, kind: KindOf(cfg)}, nil
+	return &Model{Config: cfg, Data: data, Test: test, kind: cfg.Recipe().Kind}, nil
 }

@@ -109,7 +109,7 @@ func (m *Model) configureOptimizer() learn.OptimizerConfig {
 // buildData configures the training for a loss without chains.
 func (m *Model) buildData(loss losses.Loss) (err error) {
 	cfg := m.Config
-	isWhitened := loss == nil && cfg.WhitensLoss() // Its frame has the temperature.
+	isWhitened := loss == nil && cfg.Recipe().WhitensLoss // Its frame has the temperature.
 	if loss == nil {
 		if loss, err = experiment.LossOfNetwork(cfg).Build(); err != nil {
 			return err

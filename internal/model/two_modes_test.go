@@ -8,8 +8,8 @@ import (
 
 	. "github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -81,7 +81,7 @@ func TestTemperingLearnsTheMassesOfTwoModes(t *testing.T) {
 			var off [2]float64 // of the means, over the seeds
 			for seed := range seeds {
 				file := filepath.Join(testutil.Root(), "examples", "two-modes", tc.name+".yaml")
-				cfg, err := experiment.Load(file, []string{"backend=go", fmt.Sprintf("seed=%d", seed+1), "data.test_samples=0"})
+				cfg, err := recipes.Load(file, []string{"backend=go", fmt.Sprintf("seed=%d", seed+1), "data.test_samples=0"})
 				if err != nil {
 					t.Fatal(err)
 				}

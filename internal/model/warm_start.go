@@ -7,6 +7,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/columns"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
@@ -21,11 +22,11 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	o.params = params
 	stored := earlier.constants
 	o.like = earlier.names
-	if KindOf(cfg) == Scales {
+	if cfg.Recipe().Kind == Scales {
 		cfg = onLevelsOf(stored, cfg)
 	}
 	if stored != nil && stored.covariance == nil { // the weights are those of a plain energy
-		cfg = cfg.WithoutDefaultLevels()
+		cfg = recipes.Revise(cfg, func(in *experiment.Inputs) { in.Start.OnTemperatures = true })
 	}
 	if cfg.Train.WarmBase == refitBase {
 		return build(cfg, o, nil, nil, true)
@@ -33,7 +34,7 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	asCold := cfg.Clone()
 	asCold.Train.WarmBase = refitBase
 	cfg = onBaseOf(stored, cfg)
-	if stored != nil && stored.contextMixture != nil && KindOf(cfg) == Conditional {
+	if stored != nil && stored.contextMixture != nil && cfg.Recipe().Kind == Conditional {
 		cfg = likeEarlierConditional(cfg, earlier)
 	}
 	cold, err := build(cfg, o, nil, nil, true) // only the built model shows which constants the experiment has
@@ -91,7 +92,7 @@ func newWarmStart(m *Model, earlier *weightsFile) warmStart {
 // earlier versions keep them, as they did when they began.
 func (ws warmStart) refitsWall() bool {
 	stored := *ws.earlier.constants
-	return ws.model.Kind() == Plain && ws.model.Config.CheckRecipe().IsPlain && (stored.Mixture == nil || stored.ellipsoid != nil)
+	return ws.model.Kind() == Plain && ws.model.Config.Recipe().IsPlain && (stored.Mixture == nil || stored.ellipsoid != nil)
 }
 
 // haveSameWalls reports whether two models both have a wall or both none. Within two bounds on every coordinate, the wall is optional.
@@ -138,7 +139,7 @@ func onBaseOf(stored *Constants, cfg *experiment.Config) *experiment.Config {
 	if stored.Mixture != nil && stored.ellipsoid == nil { // The mixture of a table is no default of plain energies.
 		return cfg
 	}
-	return experiment.WithScalingOfStart(cfg.ForWarmStart(base), stored.Data)
+	return recipes.WithStart(cfg, base, stored.Data)
 }
 
 // likeEarlierConditional returns the experiment with the base and the squares of an earlier conditional model in place of auto.
@@ -161,7 +162,7 @@ func onLevelsOf(stored *Constants, cfg *experiment.Config) *experiment.Config {
 	if stored == nil || stored.covariance == nil {
 		return cfg
 	}
-	cfg = cfg.ForOwnNetwork().Clone()
+	cfg = recipes.Revise(cfg, func(in *experiment.Inputs) { in.Start.OnNoise = true })
 	if stored.channels != nil { // it leaves them out
 		cfg.Tempering.Transform = cmp.Or(cfg.Tempering.Transform, "auto")
 	}

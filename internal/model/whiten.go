@@ -11,8 +11,8 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/internal/recipes/measure"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -67,7 +67,7 @@ func (wh whitener) hasImageKind() bool { return !wh.model.Own && wh.model.Config
 // readsImages reports whether the defaults take the rows for images.
 func (wh whitener) readsImages() bool {
 	_, height, width, isImage := wh.model.Data.Picture()
-	return wh.hasImageKind() || isImage && min(height, width) >= experiment.SmallestSide
+	return wh.hasImageKind() || isImage && min(height, width) >= measure.SmallestSide
 }
 
 // denseLayers returns the layers that a training whitens.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
-	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -15,56 +15,47 @@ import (
 
 func parseCase(text string, sets []string, readsFiles bool) (*experiment.Config, error) {
 	if readsFiles {
-		return experiment.ParseLocal("case.yaml", []byte(text), sets)
+		return recipes.ParseLocal("case.yaml", []byte(text), sets)
 	}
-	return experiment.Parse("case.yaml", []byte(text), sets)
+	return recipes.Parse("case.yaml", []byte(text), sets)
 }
 
 func changeCase(c *experiment.Config, word, base string) *experiment.Config {
 	switch word {
 	case "loop":
-		return c.ForOwnLoop(c.Model.Base == "flat")
+		return recipes.WithOwnLoop(c, c.Model.Base == "flat")
 	case "replicas":
-		if c.CanGrow() {
-			c.Grow(experiment.Growth{Batch: 2, Steps: 0.6, Rate: 1.4})
+		if canGrow, _ := recipes.FindGrowth(c); canGrow {
+			recipes.Grow(c, experiment.Growth{Batch: 2, Steps: 0.6, Rate: 1.4})
 		}
-		c.ChooseShards(4, 0, "")
+		recipes.ChooseShards(c, 4, 0, "")
 	case "groups":
-		c.ChooseGroups(2, 1)
+		recipes.ChooseGroups(c, 2, 1)
 	case "rungs":
-		c.ChooseRungs(9)
+		recipes.ChooseRungs(c, 9)
 	default:
-		return c.ForWarmStart(base)
+		return recipes.WithStart(c, base, datasets.Affine{})
 	}
 	return c
 }
 
 func resumeCase(c, stored *experiment.Config) *experiment.Config {
-	c.KeepDefaults(stored)
+	recipes.KeepDefaults(c, stored)
 	return c
 }
 
 func completeCase(c *experiment.Config, network models.Network, loss losses.Loss, rows *datasets.Dataset) *experiment.Config {
-	if rows != nil {
-		c = experiment.ForOwnRows(c)
+	c, _ = recipes.WithParts(c, network, loss, rows) // No case has both a context and own rows.
+	var space states.Space
+	if c.Data.Discrete() {
+		space.Sites = 10
 	}
-	if network != nil {
-		c = c.ForOwnNetwork()
-	}
-	if loss != nil {
-		c = c.ForOwnLoss(loss)
-	}
-	if energy, ok := network.(models.Energy); ok {
-		c = c.ForOwnEnergy(models.NumParams(network)).ForPlainEnergyOn(energy, rows)
-	}
-	c = experiment.ForOwnField(c, network, rows).Clone()
-	c.Complete(500)
-	c.CompleteTable(500, 4)
-	c.CompleteStates(states.Space{Sites: 10}, 500)
+	recipes.Complete(c, recipes.Sizes{Rows: 500, Weight: 500, Dim: 4, Space: space}, nil)
 	return c
 }
 
 func describeRecipe(c *experiment.Config) string {
-	r := c.CheckRecipe()
-	return fmt.Sprint(model.KindOf(c), " ", r.Level, " ", r.Obstacle, " ", r.IsPlain, " ", experiment.FindSecondPhase(c), " ", c.MaxBatchFactor())
+	r := c.Recipe()
+	_, factor := recipes.FindGrowth(c)
+	return fmt.Sprint(r.Kind, " ", r.Level, " ", r.Obstacle, " ", r.IsPlain, " ", r.SecondPhase, " ", factor)
 }

@@ -31,18 +31,20 @@ var arrays = map[string]struct {
 	shape []int
 	at    func(i int, z float64) float64 // number i, from a normal one
 }{
-	"narrow":  {[]int{1500, 4}, nil},
-	"plane":   {[]int{900, 2}, nil},
-	"few":     {[]int{120, 4}, nil},
-	"dozen":   {[]int{12, 4}, nil},
-	"many":    {[]int{250_000, 2}, nil},
-	"wide":    {[]int{600, 36}, nil},
-	"far":     {[]int{900, 4}, func(_ int, z float64) float64 { return 1e5 + z }},
-	"flat":    {[]int{900, 4}, func(i int, z float64) float64 { return z * float64(min(1, i%4)) }},
-	"angles":  {[]int{900, 4}, func(_ int, z float64) float64 { return 3 * math.Tanh(z) }},
-	"spins":   {[]int{300, 30}, func(_ int, z float64) float64 { return 3 * math.Tanh(z) }},
-	"bits":    {[]int{1500, 6}, func(_ int, z float64) float64 { return math.Round((1 + math.Tanh(z)) / 2) }},
-	"frames":  {[]int{1500, 12}, func(i int, z float64) float64 { return []float64{0, 1.5, 0, 0, 0, 0, 1.5, 0, 0, 1.5, 0.7, 1.3}[i%12] + z/20 }},
+	"narrow": {[]int{1500, 4}, nil},
+	"plane":  {[]int{900, 2}, nil},
+	"few":    {[]int{120, 4}, nil},
+	"dozen":  {[]int{12, 4}, nil},
+	"many":   {[]int{250_000, 2}, nil},
+	"wide":   {[]int{600, 36}, nil},
+	"far":    {[]int{900, 4}, func(_ int, z float64) float64 { return 1e5 + z }},
+	"flat":   {[]int{900, 4}, func(i int, z float64) float64 { return z * float64(min(1, i%4)) }},
+	"angles": {[]int{900, 4}, func(_ int, z float64) float64 { return 3 * math.Tanh(z) }},
+	"spins":  {[]int{300, 30}, func(_ int, z float64) float64 { return 3 * math.Tanh(z) }},
+	"bits":   {[]int{1500, 6}, func(_ int, z float64) float64 { return math.Round((1 + math.Tanh(z)) / 2) }},
+	"frames": {[]int{1500, 12}, func(i int, z float64) float64 {
+		return []float64{0, 1.5, 0, 0, 0, 0, 1.5, 0, 0, 1.5, 0.7, 1.3}[i%12] + z/20
+	}},
 	"gas":     {[]int{1500, 12}, nil},
 	"digits":  {[]int{400, 8, 8}, func(_ int, z float64) float64 { return max(0, z) }},
 	"photos":  {[]int{400, 8, 8}, func(i int, z float64) float64 { return math.Sin(float64(i/64)) + z*float64(1+i/64%7)/50 }},
@@ -190,9 +192,10 @@ func (f formula) Energy(x *Node, w []*Node) *Node {
 }
 
 // potential is an MLP of the distances of four particles in three dimensions.
-type potential struct{ *models.MLP }
+type potential struct{ mlp *models.MLP }
 
-func (potential) Dim() int { return 12 }
+func (potential) Dim() int                 { return 12 }
+func (p potential) Params() []models.Param { return p.mlp.Params() }
 
 func (p potential) Energy(x *Node, w []*Node) *Node {
 	var distances []*Node
@@ -202,7 +205,7 @@ func (p potential) Energy(x *Node, w []*Node) *Node {
 			distances = append(distances, Sqrt(ReduceAndKeep(Square(between), ReduceSum, 1)))
 		}
 	}
-	return p.MLP.Energy(Concatenate(distances, 1), w)
+	return p.mlp.Energy(Concatenate(distances, 1), w)
 }
 
 // buildNetwork returns the network that a word of programs names, for rows of dim numbers; nil for other words.

@@ -44,7 +44,9 @@ func TestDefaultsAreAsRecorded(t *testing.T) {
 			for range random.IntN(4) {
 				sets = append(sets, choose(otherKeys))
 			}
-			program = choose(programs)
+			if program = choose(programs); rows.dim == 12 && random.IntN(2) == 0 { // Only these rows have a potential.
+				program = strings.TrimPrefix(program+"+potential", "-+")
+			}
 		}
 		name := strings.Join(append([]string{rows.name, program}, sets...), " ")
 		text, digest := describeCase(t, rows, program, sets)

@@ -16,6 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -27,7 +28,7 @@ var quotedWord = regexp.MustCompile(`"([a-z_0-9]+)"[,\s]`)
 // listOverrides returns values for every key of the schema outside of the data and the model. Most are invalid in a given experiment.
 func listOverrides(t *testing.T) (sets []string) {
 	t.Helper()
-	text, err := experiment.Schema()
+	text, err := experiment.Schema(recipes.Resolve(&experiment.Config{}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +58,7 @@ func listOverrides(t *testing.T) (sets []string) {
 // isAllowed reports whether a coordinator would take an override of a stored experiment, and whether it changes anything.
 func isAllowed(t *testing.T, dir string, stored *experiment.Config, set string) bool {
 	t.Helper()
-	cfg, err := experiment.Load(filepath.Join(dir, model.ExperimentFile), []string{set})
+	cfg, err := recipes.Load(filepath.Join(dir, model.ExperimentFile), []string{set})
 	if err != nil || cfg.ModelElsewhere() {
 		return false
 	}
@@ -65,7 +66,7 @@ func isAllowed(t *testing.T, dir string, stored *experiment.Config, set string) 
 	if err != nil {
 		t.Fatal(err)
 	}
-	if cfg, err = experiment.Parse(filepath.Join(dir, model.ExperimentFile), text, nil); err != nil {
+	if cfg, err = recipes.Parse(filepath.Join(dir, model.ExperimentFile), text, nil); err != nil {
 		return false
 	}
 	differences, err := experiment.Differences([]*experiment.Config{stored, cfg})
@@ -151,7 +152,7 @@ func TestEveryAllowedChangeResumes(t *testing.T) {
 				if err := errors.Join(os.RemoveAll(opts.Out), os.CopyFS(opts.Out, os.DirFS(first))); err != nil {
 					t.Fatal(err)
 				}
-				cfg, err := experiment.Load(filepath.Join(opts.Out, model.ExperimentFile), []string{set})
+				cfg, err := recipes.Load(filepath.Join(opts.Out, model.ExperimentFile), []string{set})
 				if err == nil {
 					err = train(cfg, opts, 3)
 				}

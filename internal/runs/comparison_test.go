@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -58,7 +59,7 @@ func TestSettingsAreNamedByWhatWasVaried(t *testing.T) {
 			rows += fmt.Sprintf("%g,%g\n", float64(i*37%101)/50, float64(i*53%103)/50)
 		}
 		write(t, filepath.Join(dir, "rows.csv"), rows)
-		cfg, err := experiment.ParseLocal(filepath.Join(dir, "x.yaml"), []byte(text), sets)
+		cfg, err := recipes.ParseLocal(filepath.Join(dir, "x.yaml"), []byte(text), sets)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -36,7 +36,7 @@ func TestATimedRunIsRepeatedByItsStoredExperiment(t *testing.T) {
 		}
 		trainUntil := func(interruption int, sets ...string) *Summary {
 			t.Helper()
-			cfg, err := experiment.Parse("timed.yaml", []byte(timedRun), sets)
+			cfg, err := recipes.Parse("timed.yaml", []byte(timedRun), sets)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -46,7 +46,7 @@ func TestDocumentedExperimentsTrain(t *testing.T) {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
-			whole, err := experiment.Parse(files[name], []byte(text), nil)
+			whole, err := recipes.Parse(files[name], []byte(text), nil)
 			if err != nil {
 				t.Fatalf("%v\n%s", err, text)
 			}
@@ -66,7 +66,7 @@ func TestDocumentedExperimentsTrain(t *testing.T) {
 			if whole.Sampler.Steps > 2 && whole.Sampler.Kind != "annealed_langevin" {
 				sets = append(sets, "sampler.steps=2")
 			}
-			cfg, err := experiment.Parse(files[name], []byte(text), sets)
+			cfg, err := recipes.Parse(files[name], []byte(text), sets)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
@@ -27,7 +27,7 @@ func TestExamplesTrain(t *testing.T) {
 			if strings.HasPrefix(name, "cifar10/") {
 				t.Skip("its data are not in the repository; internal/cli trains it on made-up images")
 			}
-			whole, err := experiment.Load(file, nil)
+			whole, err := recipes.Load(file, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -55,7 +55,7 @@ func TestExamplesTrain(t *testing.T) {
 			if name == "article" { // its buffer of 10,000 at 100 steps would take as long as all the others
 				sets = append(sets, "buffer={size: 256, warmup: 10, reinit: 0.05}")
 			}
-			cfg, err := experiment.Load(file, sets)
+			cfg, err := recipes.Load(file, sets)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -72,7 +72,7 @@ func TestTwoMoonsReachesItsLikelihood(t *testing.T) {
 	testlength.Heavy(t)
 	t.Parallel()
 	sets, bound := []string{"backend=go", "train.frames=0", "evaluate.figures=false"}, 0.325
-	cfg, err := experiment.Load(filepath.Join(testutil.Root(), "examples", "two-moons.yaml"), sets)
+	cfg, err := recipes.Load(filepath.Join(testutil.Root(), "examples", "two-moons.yaml"), sets)
 	if err != nil {
 		t.Fatal(err)
 	}

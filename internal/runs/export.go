@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -46,7 +47,7 @@ type Export struct {
 // Write makes a run's folder as a training would leave it, so that all commands can read it and training can continue from its cut. dir
 // must be new or empty. If Write fails, it removes everything again.
 func (e Export) Write(dir string) (err error) {
-	cfg, err := experiment.Parse(filepath.Join(e.Dir, model.ExperimentFile), e.Experiment, nil)
+	cfg, err := recipes.Parse(filepath.Join(e.Dir, model.ExperimentFile), e.Experiment, nil)
 	if err != nil {
 		return err
 	}
@@ -229,7 +230,7 @@ func Reladder(cfg *experiment.Config, cut *checkpoint.Cut, to Ladder) (*experime
 	if err != nil {
 		return nil, nil, err
 	}
-	if next, err = experiment.Parse(folder{dir: cfg.Dir}.path(model.ExperimentFile), text, nil); err != nil { // also checks it
+	if next, err = recipes.Parse(folder{dir: cfg.Dir}.path(model.ExperimentFile), text, nil); err != nil { // also checks it
 		return nil, nil, err
 	}
 	changed, err := cuts.WithChains(cut, groups)

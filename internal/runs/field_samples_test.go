@@ -10,8 +10,8 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/stat"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -62,7 +62,7 @@ train: {steps: 1}
 evaluate: {samples: 1000, projections: 2, figures: false}
 backend: {kind: go}
 `
-	cfg, err := experiment.ParseLocal(filepath.Join(dir, "e.yaml"), []byte(text), nil)
+	cfg, err := recipes.ParseLocal(filepath.Join(dir, "e.yaml"), []byte(text), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

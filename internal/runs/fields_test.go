@@ -15,6 +15,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -91,7 +92,7 @@ func TestAFieldIsRefusedIfAKeyKeepsItsRowsFarFromTheNoise(t *testing.T) {
 		rows, _ := newCoordinates(dim, tc.unit, 0).drawRows(100, 1)
 		dir := loadOnRows(t, rows, dim).Dir
 		const text = "data: {path: rows.npz}\nmodel: {kind: field_mlp}\nloss: {kind: equilibrium_matching}\nsampler: {kind: langevin, clamp: [-5, 5]}\n"
-		_, err := experiment.ParseLocal(filepath.Join(dir, "e.yaml"), []byte(text), []string{tc.set})
+		_, err := recipes.ParseLocal(filepath.Join(dir, "e.yaml"), []byte(text), []string{tc.set})
 		if (err != nil) != tc.isRefused || tc.isRefused && !strings.Contains(err.Error(), "sampler.clamp: needs the rows in their own units") {
 			t.Errorf("units of %g with %s: %v, want a refusal: %t", tc.unit, tc.set, err, tc.isRefused)
 		}

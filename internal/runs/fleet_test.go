@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
@@ -134,7 +135,7 @@ func TestReplicated(t *testing.T) {
 		t.Fatal(err)
 	}
 	text := strings.ReplaceAll(strings.Replace(small, "{dataset: two_moons, samples: 300, noise: 0.1, test_samples: 0}", "{dataset: csv, path: points.csv}", 1), "KIND", backend.Go)
-	cfg, err := experiment.Parse(filepath.Join(dir, "x.yaml"), []byte(text), nil)
+	cfg, err := recipes.Parse(filepath.Join(dir, "x.yaml"), []byte(text), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -123,7 +124,7 @@ func LoadExperiment(dir string) (*experiment.Config, error) {
 	if err != nil {
 		return nil, err
 	}
-	return experiment.Load(f.path(model.ExperimentFile), nil)
+	return recipes.Load(f.path(model.ExperimentFile), nil)
 }
 
 // writeModel writes both files of a run's model, and the record of its rows.

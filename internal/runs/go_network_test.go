@@ -8,7 +8,7 @@ import (
 
 	"github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
@@ -112,7 +112,7 @@ func TestEveryKindOfGoNetworkBecomesAFile(t *testing.T) {
 		"field with a context":   {layerContextField{}, "data.context=c" + flow},
 	} {
 		t.Run(name, func(t *testing.T) {
-			cfg, err := experiment.Parse(filepath.Join(dir, "own.yaml"), []byte(text), strings.Fields(tc.sets))
+			cfg, err := recipes.Parse(filepath.Join(dir, "own.yaml"), []byte(text), strings.Fields(tc.sets))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -31,7 +31,7 @@ func TestMain(m *testing.M) {
 }
 
 func oneStep(path string) error {
-	cfg, err := experiment.Load(path, []string{"backend=xla:cpu"})
+	cfg, err := recipes.Load(path, []string{"backend=xla:cpu"})
 	if err != nil {
 		return err
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -54,7 +55,7 @@ backend: {kind: go}
 	if err := os.WriteFile(filepath.Join(dir, "rows.npz"), file.Bytes(), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	cfg, err := experiment.ParseLocal(filepath.Join(dir, "e.yaml"), []byte(text), sets)
+	cfg, err := recipes.ParseLocal(filepath.Join(dir, "e.yaml"), []byte(text), sets)
 	if err != nil {
 		t.Fatal(err)
 	}

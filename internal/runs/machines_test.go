@@ -10,7 +10,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -62,7 +62,7 @@ func TestMachineOnImageFiles(t *testing.T) {
 	testlength.Slow(t)
 	dir := t.TempDir()
 	digitsAsIDX(t, dir)
-	cfg, err := experiment.Load(filepath.Join(testutil.Root(), "benchmarks", "discrete", "rbm-mnist.yaml"), []string{"backend=go", "data.path=" + filepath.Join(dir, "train-images-idx3-ubyte.gz"),
+	cfg, err := recipes.Load(filepath.Join(testutil.Root(), "benchmarks", "discrete", "rbm-mnist.yaml"), []string{"backend=go", "data.path=" + filepath.Join(dir, "train-images-idx3-ubyte.gz"),
 		"optimizer.lr=0.1", "train.steps=400", "train.batch=50", "tempering.chains=50", "train.frames=0", "evaluate.scans=10"})
 	if err != nil {
 		t.Fatal(err)
@@ -83,7 +83,7 @@ func TestMachineOfTheExamples(t *testing.T) {
 	testutil.Long(t, "the likelihood of handwritten digits under machines with 20 hidden units")
 	for _, loss := range []string{"parallel_tempering_cd", "persistent_cd", "contrastive_divergence"} {
 		t.Run(loss, func(t *testing.T) {
-			cfg, err := experiment.Load(filepath.Join(testutil.Root(), "examples", "rbm-digits.yaml"), []string{"loss.kind=" + loss, "train.frames=0"})
+			cfg, err := recipes.Load(filepath.Join(testutil.Root(), "examples", "rbm-digits.yaml"), []string{"loss.kind=" + loss, "train.frames=0"})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -38,7 +38,7 @@ func TestNoiseIsChosen(t *testing.T) {
 	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	cfg, err := experiment.Load(file, nil)
+	cfg, err := recipes.Load(file, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

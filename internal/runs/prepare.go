@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/hostmem"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
@@ -53,7 +54,7 @@ func asResumed(cfg *experiment.Config, dir string, fromCut *int) (_ *experiment.
 		return cfg, given
 	}
 	cfg = cfg.Clone()
-	cfg.KeepDefaults(began)
+	recipes.KeepDefaults(cfg, began)
 	if undecided(cfg) {
 		cfg.Loss.DataNoise = began.Loss.DataNoise
 	}
@@ -67,7 +68,7 @@ func asResumed(cfg *experiment.Config, dir string, fromCut *int) (_ *experiment.
 		given.data = before
 	}
 	if info, err := runlog.ReadRunInfo(dir); err == nil {
-		cfg.Continue(began, *cmp.Or(fromCut, &info.Steps), info.StepsWanted)
+		recipes.Continue(cfg, began, *cmp.Or(fromCut, &info.Steps), info.StepsWanted)
 	}
 	return cfg, given
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -50,7 +51,7 @@ backend: {kind: KIND}
 
 func parse(t testing.TB, kind, text string, sets ...string) *experiment.Config {
 	t.Helper()
-	c, err := experiment.Parse(filepath.Join(t.TempDir(), "test.yaml"), []byte(strings.ReplaceAll(text, "KIND", kind)), sets)
+	c, err := recipes.Parse(filepath.Join(t.TempDir(), "test.yaml"), []byte(strings.ReplaceAll(text, "KIND", kind)), sets)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 )
 
@@ -28,7 +29,7 @@ func TestPyTorchComputesTheEnergiesOfARun(t *testing.T) {
 		t.Fatal("the guide has no such lines")
 	}
 	dir := t.TempDir()
-	example, err := experiment.Load(filepath.Join(testutil.Root(), "examples", "two-moons.yaml"), nil)
+	example, err := recipes.Load(filepath.Join(testutil.Root(), "examples", "two-moons.yaml"), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

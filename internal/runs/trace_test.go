@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 )
 
 // A trace is JSON with a process for each replica, whose spans are nested as Perfetto needs them.
 func TestATraceShowsWhatReplicasComputeSendAndWaitFor(t *testing.T) {
 	const steps = 6
-	cfg, err := experiment.Parse("x.yaml", []byte(`{data: {dataset: two_moons, samples: 200, test_samples: 20}, model: {hidden: [4]}, backend: {kind: go},
+	cfg, err := recipes.Parse("x.yaml", []byte(`{data: {dataset: two_moons, samples: 200, test_samples: 20}, model: {hidden: [4]}, backend: {kind: go},
 		tempering: {rungs: 2, chains: 4, split: 2}, train: {steps: 6, batch: 8, frames: 0}, evaluate: {samples: 16, scans: 2, measure: 4}}`), nil)
 	if err != nil {
 		t.Fatal(err)

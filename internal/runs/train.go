@@ -4,7 +4,7 @@
 // The calls of a training, from the command to a step and back:
 //
 //	coordinator train FILE      internal/cli/train.go turns flags into Options
-//	experiment.Load             the file with all defaults, or every error at once
+//	recipes.Load             the file with all defaults, or every error at once
 //	runs.Train                  locks the run's folder, and calls the following
 //	  model.Build               data, model, reference and ladder
 //	  model.Model.Open          an engine.Learner on a device; with --replicas a coordinator.Fleet is the learner
@@ -97,7 +97,7 @@ type Options struct {
 	CheckSerial int
 
 	// Replicas is the number of workers that share the shards of the experiment. For given shards, the results do not depend on it. A new
-	// run that sets none gets them from this number, see [experiment.Config.ChooseShards]. With 0 or 1, the training runs directly in this
+	// run that sets none gets them from this number, see [recipes.ChooseShards]. With 0 or 1, the training runs directly in this
 	// process, unless there are several groups.
 	Replicas int
 	Spawn    string // one of Spawns; "" is goroutine

@@ -11,8 +11,8 @@ import (
 
 	"github.com/gomlx/gomlx/core/graph"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -91,7 +91,7 @@ func TestAWrongModelIsRefusedButAStoredOneResumes(t *testing.T) {
 	if err := os.WriteFile(file, []byte(before+after), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if cfg, err = experiment.Load(file, []string{"train.steps=4"}); err != nil {
+	if cfg, err = recipes.Load(file, []string{"train.steps=4"}); err != nil {
 		t.Fatal(err)
 	}
 	o.Resume = true

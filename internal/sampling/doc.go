@@ -17,6 +17,6 @@
 //	flowdensity  the density of a flow, by its divergence
 //	subfamily    Potts models whose chains do not pass between the subfamilies of an alignment
 //
-// The floor may import internal/experiment, internal/engine and everything below them. It knows energies, and neither recipes nor runs.
+// The floor may import internal/recipes, for the defaults of its sections, and everything below it. It knows energies, and neither models nor runs.
 // This package draws no plot and prints nothing: progress and findings go to the caller.
 package sampling

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -62,7 +63,7 @@ func section(name, frame string, sets []string) (*experiment.Config, error) {
 	for i, set := range sets {
 		overrides[i] = name + "." + set
 	}
-	c, err := experiment.Parse(name, []byte(frame), overrides)
+	c, err := recipes.Parse(name, []byte(frame), overrides)
 	var faults *experiment.Error
 	if errors.As(err, &faults) {
 		var lines []error

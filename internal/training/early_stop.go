@@ -61,8 +61,8 @@ func newEarlyStop(cfg *experiment.Config) earlyStop {
 		onNoise: cfg.Tempering.Path == tempering.PathNoise}
 	p.every = cfg.Evaluate.Every
 	p.allSteps = cfg.Train.AllSteps
-	p.second.from = experiment.FindSecondPhase(cfg)
-	if cfg.CheckRecipe().IsPlain {
+	p.second.from = cfg.Recipe().SecondPhase
+	if cfg.Recipe().IsPlain {
 		p.skipsStart = len(cfg.Loss.Terms) > 0
 		p.onMixture = cfg.Model.Base == "mixture" && !p.skipsStart
 		// Only a ladder or the proposals of a mixture carry chains between modes, so that they give the gradient of the likelihood.

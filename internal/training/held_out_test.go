@@ -8,7 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -20,7 +20,7 @@ func TestChecksThatAreNotFiniteCountAsFailed(t *testing.T) {
 		{Key: evaluate.ValidationBatchesKey, List: []float64{0, math.Inf(-1)}},
 	} {
 		for _, keepsLatest := range []bool{false, true} {
-			cfg, err := experiment.Parse("checked.yaml", []byte("data: {dataset: two_moons}\nloss: {kind: denoising_score_matching}\n"+
+			cfg, err := recipes.Parse("checked.yaml", []byte("data: {dataset: two_moons}\nloss: {kind: denoising_score_matching}\n"+
 				"train: {steps: 100, patience: 2}\nevaluate: {every: 10}"), nil)
 			if err != nil {
 				t.Fatal(err)

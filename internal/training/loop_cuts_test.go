@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 )
 
 // metronome makes a step in a second.
@@ -25,7 +25,7 @@ func (m *metronome) TrainStep() (engine.Report, error) {
 }
 
 func TestSlowCutsAreTakenLessOften(t *testing.T) {
-	cfg, err := experiment.Parse("slow.yaml", []byte("data: {dataset: two_moons}\nloss: {kind: denoising_score_matching}\ntrain: {steps: 1000, log_every: 1000}\n"), nil)
+	cfg, err := recipes.Parse("slow.yaml", []byte("data: {dataset: two_moons}\nloss: {kind: denoising_score_matching}\ntrain: {steps: 1000, log_every: 1000}\n"), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -42,7 +42,7 @@ func TestMaxTimeChoosesTheCooldown(t *testing.T) {
 		{"a stored cooldown ignores the clock", "train: {max_time: 10}\noptimizer: {cooldown: [40, 50]}", []int{40, 50}, 50},
 		{"validation stalls at step 20", "train: {max_time: 1h, patience: 2}\nevaluate: {every: 10}", []int{60, 86}, 86},
 	} {
-		cfg, err := experiment.Parse("timed.yaml", []byte("data: {dataset: two_moons}\nloss: {kind: denoising_score_matching}\n"+tc.keys), nil)
+		cfg, err := recipes.Parse("timed.yaml", []byte("data: {dataset: two_moons}\nloss: {kind: denoising_score_matching}\n"+tc.keys), nil)
 		if err != nil {
 			t.Fatal(err)
 		}

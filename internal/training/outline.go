@@ -12,6 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 )
 
 // Outline has what a coordinator must know about an experiment to lead its replicas. It needs no device.
@@ -35,7 +36,7 @@ func many(n *int) bool { return n != nil && *n > maxToyRows }
 // ReadOutline reads an experiment, whose relative paths start at dir on the replicas, and checks it. It builds no model, so only
 // the replicas find faults that need one. Nor does it read their files: an experiment with data in files must set the number of steps.
 func ReadOutline(yaml []byte, dir string) (*Outline, error) {
-	cfg, err := experiment.Parse(filepath.Join(dir, model.ExperimentFile), yaml, nil)
+	cfg, err := recipes.Parse(filepath.Join(dir, model.ExperimentFile), yaml, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -51,12 +52,12 @@ func ReadOutline(yaml []byte, dir string) (*Outline, error) {
 			return nil, fmt.Errorf("train.batch: all under loss.kind: %s, whose chains are as many as the rows of data that coordinators do not read, give a number", cfg.Loss.Kind)
 		}
 		cfg = cfg.Clone()
-		cfg.Complete(0)
+		recipes.CompleteLength(cfg, 0)
 	case many(cfg.Data.Samples) || many(cfg.Data.TestSamples):
 		return nil, fmt.Errorf("data.samples, data.test_samples: want at most %d on a cluster", maxToyRows)
 	case cfg.ModelElsewhere():
 		cfg = cfg.Clone()
-		cfg.Complete(model.ToyRows(cfg))
+		recipes.CompleteLength(cfg, model.ToyRows(cfg))
 		steps = cfg.TotalSteps(model.ToyRows(cfg))
 	default:
 		cfg = model.CompleteToy(cfg)

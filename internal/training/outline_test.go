@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
 )
 
@@ -31,7 +32,7 @@ func TestTheOutlineOfToyDataHasTheExperimentOfTheBuiltModel(t *testing.T) {
 			t.Errorf("%s: %v", text, err)
 			continue
 		}
-		cfg, err := experiment.Parse(model.ExperimentFile, []byte(text), nil)
+		cfg, err := recipes.Parse(model.ExperimentFile, []byte(text), nil)
 		if err != nil {
 			t.Fatal(err)
 		}

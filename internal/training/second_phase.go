@@ -14,7 +14,7 @@ import (
 // minMixtureGap is the lead of the large mixture over the small one, in nats, from which the prior holds a network back.
 const minMixtureGap = 0.05
 
-// secondPhase follows the checks of a training that has one, see [experiment.FindSecondPhase]. Its zero value is for other trainings.
+// secondPhase follows the checks of a training that has one, see [experiment.Recipe]. Its zero value is for other trainings.
 type secondPhase struct {
 	from     int   // its first step
 	isWanted bool  // the validation rows reject the mixture of the prior

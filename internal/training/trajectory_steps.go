@@ -37,7 +37,7 @@ const (
 // of no use for sampling.
 func TrajectoryLimit(cfg *experiment.Config, byDefault int) int {
 	switch {
-	case !cfg.Loss.Chains() && !cfg.CheckRecipe().IsPlain || cfg.Tempering.Path == tempering.PathNoise:
+	case !cfg.Loss.Chains() && !cfg.Recipe().IsPlain || cfg.Tempering.Path == tempering.PathNoise:
 		return 0
 	case cfg.Train.TrajectoryBytes != nil:
 		return *cfg.Train.TrajectoryBytes

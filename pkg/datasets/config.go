@@ -120,6 +120,17 @@ type Config struct {
 // IsTable reports whether rows are records, with a different quantity in each column, as in a table of text. For arrays, the key table says so.
 func (c Config) IsTable() bool { return c.kind().Table || c.Table != nil && *c.Table }
 
+// Discrete reports whether the states are bits or categories, not real numbers.
+func (c Config) Discrete() bool { return c.StateKind() != "real" }
+
+// HasContext reports whether the model of the rows is conditional.
+func (c Config) HasContext() bool { return len(c.Context) > 0 }
+
+// Takes reports whether the format has a key.
+func (c Config) Takes(key string) bool {
+	return slices.ContainsFunc(c.kind().Params, func(p Param) bool { return p.Key == key })
+}
+
 // keys calls visit for each optional key of the section, with its field.
 func (c *Config) keys(visit func(key string, field reflect.Value)) {
 	v := reflect.ValueOf(c).Elem()

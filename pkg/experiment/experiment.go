@@ -9,6 +9,7 @@ package experiment
 
 import (
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/sections"
 )
 
@@ -41,13 +42,13 @@ type EvaluateConfig = sections.Evaluate
 // Load reads the file of an experiment, and fills in its defaults. sets override its keys as the flag --set does: "train.steps=2000". The
 // error lists all faults.
 func Load(path string, sets []string) (*Config, error) {
-	cfg, err := experiment.Load(path, sets)
+	cfg, err := recipes.Load(path, sets)
 	return (*Config)(cfg), err
 }
 
 // Parse is [Load] for a text. name is its path for errors and relative paths; that file need not exist. Parse does not open the data, so no
 // default follows them.
 func Parse(name string, text []byte, sets []string) (*Config, error) {
-	cfg, err := experiment.Parse(name, text, sets)
+	cfg, err := recipes.Parse(name, text, sets)
 	return (*Config)(cfg), err
 }

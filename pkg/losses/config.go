@@ -88,32 +88,6 @@ type Config struct {
 // Compats are the names that Config.Compat knows.
 var Compats = []string{"none", "torchebm"}
 
-// Chains reports whether the loss compares the data with chains that the engine runs: contrastive divergence in all its forms.
-func (c Config) Chains() bool { return c.Negatives() != NoNegatives }
-
-// Negatives returns where the negatives of the loss come from.
-func (c Config) Negatives() Negatives {
-	if c.Kind == onlyTerms && c.WithChains {
-		return NegativesTempered
-	}
-	return c.kind().Negatives
-}
-
-// Teaches returns what a model that was trained with the loss represents.
-func (c Config) Teaches() Lesson { return c.kind().Teaches }
-
-// kind is the row of the section's kind; an empty one for an unknown name.
-func (c Config) kind() Kind {
-	kind, _ := allKinds().Find(c.Kind)
-	return kind
-}
-
-// Paired reports whether the loss pairs rows of data with rows of noise, as Coupling says.
-func (c Config) Paired() bool { return c.Takes("coupling") }
-
-// Takes reports whether the kind reads a key.
-func (c Config) Takes(key string) bool { return c.kind().Describe().Has(key) }
-
 // Over sets the length of schedules without one to a run of n steps.
 func (c Config) Over(n int) Config {
 	c.Sigma, c.LambdaCD = c.Sigma.Over(n), c.LambdaCD.Over(n)
@@ -243,7 +217,7 @@ func (c Config) check(f *faults, kind kinds.Description) {
 		}
 		f.inside(n.key, v, n.want, n.good(v))
 	}
-	torch := c.Compat == "torchebm"
+	torch := c.LikeTorchEBM()
 	switch c.Kind {
 	case "denoising_score_matching":
 		c.checkSigma(f)

@@ -27,7 +27,17 @@ type Traits struct {
 	New       func(Config) (Loss, error) // makes the loss from a section that has its defaults filled in
 	Negatives Negatives                  // for losses whose Needs include negatives
 	Teaches   Lesson
+	Units     Units
 }
+
+// Units are those of the value of a loss. If they are known, a prior can be weighed against the loss, and a dense network gets one.
+type Units int
+
+const (
+	UnknownUnits Units = iota
+	Nats               // the gradient is that of a log-likelihood
+	Gradients          // the loss compares gradients of the energy, which have the units of the rows unless these are whitened
+)
 
 // Negatives says where the chains of a training start. Their ends are the negatives of the loss.
 type Negatives int
@@ -116,15 +126,15 @@ func builtIn() []Kind {
 	}
 	return withTerms([]Kind{
 		{"parallel_tempering_cd", "Contrastive divergence with negatives from the target rung of tempered chains, which cross barriers.",
-			"mean E(x⁺) − mean E(x⁻)", "Desjardins et al. 2010; named in TorchEBM's introduction", append(ofChains("0.0001"), noise), Traits{New: Config.makeContrastive, Negatives: NegativesTempered}},
+			"mean E(x⁺) − mean E(x⁻)", "Desjardins et al. 2010; named in TorchEBM's introduction", append(ofChains("0.0001"), noise), Traits{New: Config.makeContrastive, Negatives: NegativesTempered, Units: Nats}},
 		{"persistent_cd", "Contrastive divergence with negatives from chains that continue from step to step.",
 			"mean E(x⁺) − mean E(x⁻)", torchEBM + "PersistentContrastiveDivergence; Tieleman 2008", append(ofChains("0.0001; 0.001 with compat: torchebm"), noise,
-				compat("a ring buffer whose starts are copies, with jitter instead of fresh starts")), Traits{New: Config.makeContrastive, Negatives: NegativesPersistent}},
+				compat("a ring buffer whose starts are copies, with jitter instead of fresh starts")), Traits{New: Config.makeContrastive, Negatives: NegativesPersistent, Units: Nats}},
 		{"short_run", "The short-run recipe: persistent_cd with the defaults of clipped Langevin steps, a replay buffer and an energy penalty, scaled to the range of the data. Its chains are not in equilibrium, so it has no likelihood.",
 			"mean E(x⁺) − mean E(x⁻)", "Du and Mordatch 2019", append(ofChains("0.1"), KindParam{Key: noise.Key, Doc: "standard deviation of Gaussian noise added to the data", Default: "0.0025 of their range"}),
 			Traits{New: Config.makeContrastive, Negatives: NegativesPersistent}},
 		{"contrastive_divergence", "Contrastive divergence with negatives from short chains that start at the data.",
-			"mean E(x⁺) − mean E(x⁻)", torchEBM + "ContrastiveDivergence; Hinton 2002", append(ofChains("0.0001"), noise), Traits{New: Config.makeContrastive, Negatives: NegativesFromData}},
+			"mean E(x⁺) − mean E(x⁻)", torchEBM + "ContrastiveDivergence; Hinton 2002", append(ofChains("0.0001"), noise), Traits{New: Config.makeContrastive, Negatives: NegativesFromData, Units: Nats}},
 		{"denoising_cd", "For tempering.path: noise. Denoising score matching teaches E(x, σ) the shapes at all noise levels; from a step on, contrastive divergence on all rungs corrects the weights of the modes.",
 			"mean ‖σ∇E(x + σz, σ) − z‖² + contrast_weight·(mean E(x + σₖz, σₖ) − mean E(xₖ⁻, σₖ)), σₖ the levels of the rungs", "Vincent 2011; Song and Ermon 2019; Tieleman 2008", []KindParam{
 				{Key: "contrast_from", Doc: "number of steps of score matching alone, after which the chains and the contrastive part begin; 0 or more", Default: "7/12 of the steps; 8/9 with tempering.covariance, except for an energy of x alone"},
@@ -144,13 +154,13 @@ func builtIn() []Kind {
 					return "rademacher"
 				}},
 				compat("hutchinson by a difference quotient with step 1e-5, divided by the dimension: its optimum is wrong by that factor, and float32 loses its digits"),
-			}), Traits{New: Config.makeScoreMatching, Teaches: Score}},
+			}), Traits{New: Config.makeScoreMatching, Teaches: Score, Units: Gradients}},
 		{"sliced_score_matching", "Score matching along random directions.",
 			"mean ½(v·∇E)² − vᵀ∇²E v; variance_reduced: mean ½‖∇E‖² − vᵀ∇²E v", torchEBM + "SlicedScoreMatching; Song et al. 2019", slices.Concat(ofEither, []KindParam{labels,
 				option("n_projections", "directions for each row, at least 1", 5),
 				option("projection_type", "distribution of v: rademacher (±1), gaussian, or sphere, of length √dim", "rademacher"),
 				option("variance_reduced", "take the first term as its mean over v", false),
-			}), Traits{New: Config.makeSliced, Teaches: Score}},
+			}), Traits{New: Config.makeSliced, Teaches: Score, Units: Gradients}},
 		{"denoising_score_matching", "The score of the data with noise, learnt from the noise, with one network pass and its gradient. With sigma_min, sigma_max and levels one energy learns the mixture of all noise levels.",
 			"mean ½‖∇E(x + σz) − z/σ‖², times σ² with weighting: sigma2", torchEBM + "DenoisingScoreMatching; Vincent 2011; many levels after Li, Chen and Sommer 2019, sigma2 as in Song and Ermon 2019", slices.Concat(ofEither, []KindParam{labels,
 				sigma("standard deviation of the noise, positive"),
@@ -158,7 +168,7 @@ func builtIn() []Kind {
 				{Key: "sigma_max", Doc: "largest of many noise levels", Default: "one level"},
 				option("levels", "number of noise levels from sigma_max down to sigma_min, in geometric progression; each row draws one", 10),
 				option("weighting", "none: with many levels the energy learns the data with noise of all levels, equally weighted; sigma2: the levels have the weights σ², and large ones hide the small ones, since the energy does not get the level", "none"),
-			}), Traits{New: Config.makeDenoising, Teaches: Score}},
+			}), Traits{New: Config.makeDenoising, Teaches: Score, Units: Gradients}},
 		{"equilibrium_matching", "A field without time, or the gradient of an energy, that points from data to noise and vanishes at the data: its equilibria.",
 			"mean over coordinates of (f(xₜ) + uₜ c(t))²; prediction noise: w(f − x₀)²; score: w(σf + x₀)²", torchEBM + "EquilibriumMatchingLoss; Wang and Du 2025", slices.Concat(ofEquilibria, []KindParam{labels}, path("independent"), []KindParam{
 				option("prediction", "what the field gives: velocity (the descent direction), score or noise", "velocity"),
@@ -190,7 +200,7 @@ func builtIn() []Kind {
 				option("noise_fraction", "share of the chains that start from noise, the others from data, in [0, 1]", 0.5),
 				option("cd_trim_fraction", "share of the negatives with the highest energies that is left out, in [0, 1)", 0.1),
 				option("cd_clamp", "the contrastive part is at least −cd_clamp, and has no gradient there; a negative number for no bound", 0.02),
-			}), Traits{New: Config.makeEnergyMatching}},
+			}), Traits{New: Config.makeEnergyMatching, Units: Gradients}},
 		{onlyTerms, "A loss that is wholly written in PyTorch or JAX, such as noise-contrastive estimation: its terms, and nothing else.",
 			"Σ weight·term", "the user's own", []KindParam{
 				{Key: "chains", Doc: "keep tempered chains, for terms that take negatives; kelvin.train sets it if one does", Default: "false"},

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/interval"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/kinds"
 )
@@ -117,6 +118,20 @@ func (c Config) IsRegistered() bool { return c.traits().registered }
 
 // TakesImages reports whether the kind reads a state as an image, whose shape is the key image.
 func (c Config) TakesImages() bool { return c.Takes("image") }
+
+// HasClasses reports whether the network gets labels.
+func (c Config) HasClasses() bool { return or(c.NumClasses, 0) > 0 }
+
+// HasOnlyClosedBounds reports whether the key bounds gives every coordinate two ends. Entries by name are not counted.
+func (c Config) HasOnlyClosedBounds() bool {
+	return len(c.Bounds) > 0 && !slices.ContainsFunc(c.Bounds, func(entry string) bool {
+		in, err := interval.ParseInterval(entry)
+		return err != nil || !in.Closed()
+	})
+}
+
+// CorrectsScales reports whether the network corrects a scale mixture of images.
+func (c Config) CorrectsScales() bool { return c.Kind == "experts" }
 
 // WithDefaults fills in the keys that the kind reads and c leaves out, except Dim and Base.
 func (c Config) WithDefaults() Config {

@@ -137,3 +137,12 @@ func smoothAbs(x *Node) *Node {
 	slope := derivatives.Set(Mul(x, inverse), derivatives.By{X: x, Back: func(g *Node) *Node { return Mul(g, Mul(inverse, Square(inverse))) }})
 	return derivatives.Set(Mul(square, inverse), derivatives.By{X: x, Back: func(g *Node) *Node { return Mul(g, slope) }})
 }
+
+// AsEnergyOfStates returns a network if it is an energy of x alone; else nil.
+func AsEnergyOfStates(n Network) Energy {
+	if _, takesNoise := n.(NoiseConditional); takesNoise {
+		return nil
+	}
+	energy, _ := n.(Energy)
+	return energy
+}

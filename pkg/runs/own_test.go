@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	keys "github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	folders "github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testfiles"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -68,7 +69,7 @@ func TestKindsFromOutside(t *testing.T) {
 	if kind, err := datasets.KindOf(filepath.Join(dir, "few.pairs")); err != nil || kind != "pairs" {
 		t.Errorf("the file is %q, %v, want pairs", kind, err)
 	}
-	schema, err := keys.Schema()
+	schema, err := keys.Schema(recipes.Resolve(&keys.Config{}))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -107,6 +107,15 @@ func (c Config) Adjusted() bool { return c.traits().Adjusted && (c.Test == nil |
 // Discrete reports whether the kind moves bits and categories, not real numbers.
 func (c Config) Discrete() bool { return c.traits().Discrete }
 
+// FollowsDynamics reports whether the kernel follows Langevin or Hamiltonian dynamics in a fixed metric.
+func (c Config) FollowsDynamics() bool { return c.traits().Dynamics }
+
+// TakesProposals reports whether the kernel takes a mass, and draws of the reference as independence proposals.
+func (c Config) TakesProposals() bool { return c.traits().Proposals }
+
+// MakesShortSteps reports whether each step takes one gradient and has a Metropolis test.
+func (c Config) MakesShortSteps() bool { return c.traits().ShortSteps }
+
 // Deterministic reports whether steps use no randomness: descents, and flows along an ordinary differential equation.
 func (c Config) Deterministic() bool {
 	return c.traits().Descent || c.IsFlow() && c.Mode != "sde"
@@ -392,5 +401,5 @@ func (c Config) RungStepSizes(eps float64, betas, referenceStd []float64) []floa
 // OnNoiseLevels reports whether the sampler can explore rungs that are noise levels: it must evaluate the states that it proposes last, in all
 // of space, without scales of its own.
 func (c Config) OnNoiseLevels() bool {
-	return slices.Contains([]string{"mala", "hmc", "langevin"}, c.Kind) && c.Slices == 0 && c.Independent == 0 && !c.Learns() && len(c.Box) == 0 && len(c.Clamp) == 0
+	return c.FollowsDynamics() && c.Slices == 0 && c.Independent == 0 && !c.Learns() && len(c.Box) == 0 && len(c.Clamp) == 0
 }

@@ -37,6 +37,9 @@ type Traits struct {
 	Widths      bool // the step size is in deviations of the rung, see [Scales]
 	Flow        bool // it carries noise to data along a field
 	Leapfrog    bool // the step size is the length of a leapfrog step
+	Dynamics    bool // it follows Langevin or Hamiltonian dynamics in a fixed metric, whose steps commute with the maps of a domain
+	Proposals   bool // it takes a mass, and draws of the reference as independence proposals
+	ShortSteps  bool // each step takes one gradient and has a Metropolis test, so that a scan may have any number of them
 	// Accept is the acceptance rate with which chains in many dimensions move best for their cost; 0: step sizes do not adapt.
 	Accept float64
 	// Noise returns the factor of the noise scale for every step of a kind that cools down.
@@ -104,7 +107,7 @@ func builtIn() []Kind {
 	const torchEBM = "TorchEBM 0.8.9, "
 	return []Kind{
 		{"mala", "Langevin proposals with a Metropolis test: exact.", "y = x − ε∇E + √(2ε)z, taken with min(1, π(y)q(x|y)/π(x)q(y|x))",
-			"Roberts and Tweedie 1996", []KindParam{steps(5), langevinSize, follows("mass", "m: a coordinate steps in units of 1/√m; a positive number, or one for each coordinate; data: from the spread of the training rows, the default for data in files with the default step_size; adapt: a ladder learns the covariance of each rung while it adapts, in whose units the steps are", "1"), sweeps, independent, box, accept(langevinAccept)}, Traits{New: newMALA, Adjusted: true, Accept: langevinAccept}},
+			"Roberts and Tweedie 1996", []KindParam{steps(5), langevinSize, follows("mass", "m: a coordinate steps in units of 1/√m; a positive number, or one for each coordinate; data: from the spread of the training rows, the default for data in files with the default step_size; adapt: a ladder learns the covariance of each rung while it adapts, in whose units the steps are", "1"), sweeps, independent, box, accept(langevinAccept)}, Traits{New: newMALA, Dynamics: true, Proposals: true, ShortSteps: true, Adjusted: true, Accept: langevinAccept}},
 		{"langevin", "Unadjusted Langevin dynamics: every step is taken; cheaper, and biased by its step size.", "x ← x − ε∇E + s√(2ε)z",
 			torchEBM + "LangevinDynamics", []KindParam{
 				steps(5), langevinSize, option("noise_scale", "s, a number or a schedule; s² is the temperature", schedules.Constant(1)),
@@ -114,10 +117,10 @@ func builtIn() []Kind {
 				follows("clamp", "[lo, hi]: cut every coordinate off there after a step, which changes the distribution", "none"),
 				follows("box", "[lo, hi] of every coordinate: restricts the distribution to it, by walls that reflect; not with clamp", "none"),
 				repulsion, width,
-			}, Traits{New: newLangevin}},
+			}, Traits{New: newLangevin, Dynamics: true}},
 		{"hmc", "Hamiltonian Monte Carlo: proposals from afar with a Metropolis test.", "(x, p) → L leapfrog steps of H = E + ½Σp²/m, taken with min(1, exp(H − H*))",
 			torchEBM + "HamiltonianMonteCarlo; Duane et al. 1987; Neal 2011", append(slices.Clone(leapfrogs),
-				option("mass", "m: a positive number, or one for each coordinate; data: as for mala; adapt: a ladder learns a whole matrix of each rung while it adapts", Mass{1}), sweeps, independent, box, accept(hamiltonianAccept)), Traits{New: newHMC, Leapfrog: true, Adjusted: true, Accept: hamiltonianAccept}},
+				option("mass", "m: a positive number, or one for each coordinate; data: as for mala; adapt: a ladder learns a whole matrix of each rung while it adapts", Mass{1}), sweeps, independent, box, accept(hamiltonianAccept)), Traits{New: newHMC, Dynamics: true, Proposals: true, Leapfrog: true, Adjusted: true, Accept: hamiltonianAccept}},
 		{"slice", "Draws coordinate after coordinate from a slice of the density, without a gradient: for scales that differ from place to place.", "u ~ U(0, π(x)), xᵢ ~ U{xᵢ : π(x) > u}",
 			"Neal 2003", []KindParam{option("steps", "chain steps in a scan, each of up to 8 coordinates", 2),
 				size("width of the first bracket in deviations of the rung, which a ladder learns while it adapts; without a ladder in units of x", SliceWidth), box},
@@ -143,7 +146,7 @@ func builtIn() []Kind {
 			"Geman and Geman 1984", []KindParam{option("steps", "sweeps over all sites in a scan, or in a run", 5)}, Traits{New: newGibbs, Conditional: true, Adjusted: true, Discrete: true}},
 		{"dmala", "Langevin proposals for discrete states with a Metropolis test: several sites may change in one step, in the direction of the gradient.",
 			"site i ~ softmax(½ gᵢ − (1 − xᵢ)/ε), g = −∇E, all sites together, accepted with min(1, π(y)q(x|y)/π(x)q(y|x))",
-			"Zhang, Liu and Liu 2022", []KindParam{steps(20), size("ε", 0.2), accept(langevinAccept), option("test", "whether proposals pass the Metropolis test; without it the distribution is biased", true)}, Traits{New: newDMALA, Adjusted: true, Discrete: true, Accept: langevinAccept}},
+			"Zhang, Liu and Liu 2022", []KindParam{steps(20), size("ε", 0.2), accept(langevinAccept), option("test", "whether proposals pass the Metropolis test; without it the distribution is biased", true)}, Traits{New: newDMALA, ShortSteps: true, Adjusted: true, Discrete: true, Accept: langevinAccept}},
 		{"gwg", "Gibbs with gradients for discrete states: one site changes in each step, picked by the gradient. For comparisons.", "one change of a site ~ softmax(½ the change that the gradient predicts), with a Metropolis test",
 			"Grathwohl et al. 2021", []KindParam{steps(20)}, Traits{New: newGWG, Adjusted: true, Discrete: true}},
 		{"metropolis", "One site of discrete states changes in each step, picked uniformly: slow, and right for every energy.", "one change of a site, uniformly, accepted with min(1, π(y)/π(x))",

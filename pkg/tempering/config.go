@@ -76,6 +76,15 @@ const PathTrajectory = "trajectory"
 // Fresh reports whether rung 0 is an independent draw of the reference at every scan.
 func (c Config) Fresh() bool { return c.Path != "power" && c.Rungs > 1 }
 
+// HasLadder reports whether there is more than one rung.
+func (c Config) HasLadder() bool { return c.Rungs > 1 }
+
+// OnNoise reports whether the rungs are noise levels.
+func (c Config) OnNoise() bool { return c.Path == PathNoise }
+
+// AlongCovariance reports whether noise levels use the covariance of the data.
+func (c Config) AlongCovariance() bool { return c.Covariance != "" && c.Covariance != "none" }
+
 // Temperatures returns the ladder over temperatures for a model that was trained with c: c itself, unless its rungs are earlier models.
 func (c Config) Temperatures() Config {
 	if c.Path == PathTrajectory {

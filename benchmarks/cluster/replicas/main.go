@@ -27,6 +27,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/engine/averaging"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
@@ -77,7 +78,7 @@ func main() {
 		if !strings.Contains(c.name, *only) {
 			continue
 		}
-		cfg, err := experiment.Load(*file, append(c.sets, fmt.Sprintf("tempering.chains=%d", *chains), fmt.Sprintf("model.hidden=[%d, %[1]d]", *hidden), fmt.Sprintf("backend={kind: xla:cpu, threads: %d}", *threads)))
+		cfg, err := recipes.Load(*file, append(c.sets, fmt.Sprintf("tempering.chains=%d", *chains), fmt.Sprintf("model.hidden=[%d, %[1]d]", *hidden), fmt.Sprintf("backend={kind: xla:cpu, threads: %d}", *threads)))
 		if err == nil {
 			err = measure(c.name, cfg, c.replicas, *turns, *steps)
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -117,7 +118,7 @@ func readExperiment(cmd *cobra.Command, l console.Loading, file string, sets []s
 	if err != nil {
 		return nil, err
 	}
-	parse := experiment.ParseLocal
+	parse := recipes.ParseLocal
 	if l.Submitted != nil {
 		parse = l.Submitted.Parse
 	}
@@ -318,7 +319,7 @@ func resumeWith(ctx context.Context, c *api.Client, name string, sets []string, 
 		return exp, err
 	}
 	// The coordinators report what does not parse, but build no model.
-	if cfg, err := experiment.Parse(filepath.Join(exp.Dir, model.ExperimentFile), []byte(exp.YAML), sets); err == nil {
+	if cfg, err := recipes.Parse(filepath.Join(exp.Dir, model.ExperimentFile), []byte(exp.YAML), sets); err == nil {
 		if err := remote.CheckToy(cfg); err != nil {
 			return exp, api.Errorf(api.Invalid, "%v", err)
 		}

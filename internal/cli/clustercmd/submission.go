@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/training/layout"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -113,7 +114,7 @@ func (s *Submission) read(cmd *cobra.Command, file string, sets []string) error 
 
 // readWithParams reads the experiment, with the file of --params as its train.params.
 func (s *Submission) readWithParams(cmd *cobra.Command, file string, sets []string) (*experiment.Config, error) {
-	s.loading.Submitted = &experiment.ForReplicas{DataDir: s.Dir}
+	s.loading.Submitted = &recipes.ForReplicas{DataDir: s.Dir}
 	cfg, err := readExperiment(cmd, s.loading, file, sets)
 	if err == nil && s.params != "" {
 		cfg.Train.Params, err = filepath.Abs(s.params)

@@ -17,6 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cluster/remote"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -107,7 +108,7 @@ func compareExperiments(ctx context.Context, was, now *experiment.Config) (found
 // otherSettings names the keys that have other values than in a job, apart from those of files and of the length.
 func otherSettings(was, now *experiment.Config) (string, error) {
 	now = now.Clone()
-	now.KeepDefaults(was)
+	recipes.KeepDefaults(now, was)
 	model.KeepColumnOrder(now, was)
 	if was.Train.Batch != experiment.AllRows && was.Tempering.Chains != experiment.AllRows && was.Train.Epochs == 0 {
 		if err := (&remote.DataUpload{Config: now}).Count(); err != nil {

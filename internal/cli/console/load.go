@@ -13,6 +13,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs/autoconfig"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -34,7 +35,7 @@ type Loading struct {
 	Resume     bool   // a run that exists is continued
 	chooseKeys bool   // the path is an experiment whose data keys are to be chosen
 
-	Submitted *experiment.ForReplicas // nil unless the experiment is for a cluster
+	Submitted *recipes.ForReplicas // nil unless the experiment is for a cluster
 }
 
 // AddChooseKeys adds the flag with which the Python package asks for chooseKeys.
@@ -71,7 +72,7 @@ func (l Loading) loadFile(path string, sets []string) (*experiment.Config, error
 	if l.Submitted != nil {
 		return l.Submitted.Load(path, sets)
 	}
-	return experiment.Load(path, sets)
+	return recipes.Load(path, sets)
 }
 
 // locateData returns the path of the data that an argument names: below --dir if they are there, since the replicas read those.

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/blocks"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 )
 
@@ -27,7 +27,7 @@ func guide(t *testing.T) string {
 func init() { blocks.Strict.Store(true) }
 
 func TestYAMLOfTheGuideSaysWhatTheArticleSays(t *testing.T) {
-	want, err := experiment.Load(filepath.Join(testutil.Root(), "examples", "article.yaml"), nil)
+	want, err := recipes.Load(filepath.Join(testutil.Root(), "examples", "article.yaml"), nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +35,7 @@ func TestYAMLOfTheGuideSaysWhatTheArticleSays(t *testing.T) {
 		if !strings.Contains(file, "compat: torchebm") || !strings.Contains(file, "data:") { // Others have only some sections.
 			continue
 		}
-		got, err := experiment.Parse(filepath.Join(testutil.Root(), "examples", "article.yaml"), []byte(file), []string{"name=article", "seed=7"})
+		got, err := recipes.Parse(filepath.Join(testutil.Root(), "examples", "article.yaml"), []byte(file), []string{"name=article", "seed=7"})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/couplings"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/integrators"
@@ -178,7 +179,7 @@ func sentence(text string) string {
 
 // sectionEntries returns the sections whose keys package experiment describes.
 func sectionEntries() (out []entry, err error) {
-	keys, err := experiment.Keys()
+	keys, err := experiment.Keys(recipes.Resolve(&experiment.Config{}))
 	if err != nil {
 		return nil, err
 	}

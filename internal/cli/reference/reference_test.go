@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kelvin-ebm/kelvin/internal/cli/reference"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil"
 )
 
@@ -62,7 +62,7 @@ func TestEveryEntryHasAnExampleThatLoads(t *testing.T) {
 					if !strings.Contains(file, name) && page.File != "training.md" && name != "constant" && !strings.HasSuffix(name, "leapfrog") {
 						t.Errorf("the example of %s does not name it:\n%s", name, file)
 					}
-					if _, err := experiment.Parse("example.yaml", []byte(file), nil); err != nil {
+					if _, err := recipes.Parse("example.yaml", []byte(file), nil); err != nil {
 						t.Errorf("%v\n%s", err, file)
 					}
 				}

@@ -15,6 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
@@ -54,7 +55,7 @@ func (s ClusterCuts) Parse(exp api.Experiment) (*experiment.Config, error) {
 	if _, ok := samplejob.Parse([]byte(exp.YAML)); ok {
 		return nil, fmt.Errorf("experiment %s is a sampling, want a training; `coordinator export %[1]s` fetches its samples", s.Experiment)
 	}
-	return experiment.Parse(filepath.Join(exp.Dir, s.Experiment+".yaml"), []byte(exp.YAML), nil)
+	return recipes.Parse(filepath.Join(exp.Dir, s.Experiment+".yaml"), []byte(exp.YAML), nil)
 }
 
 func (s ClusterCuts) List(ctx context.Context) ([]api.Cut, error) {

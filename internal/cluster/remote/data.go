@@ -11,6 +11,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica/datafiles"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
@@ -37,7 +38,7 @@ func (d *DataUpload) Count() error {
 		return err
 	}
 	steps := cfg.PlannedSteps(data.N())
-	cfg.Complete(data.N())
+	recipes.CompleteLength(cfg, data.N())
 	if cfg.Train.Epochs > 0 {
 		cfg.Train.Steps, cfg.Train.Epochs = steps, 0
 	}

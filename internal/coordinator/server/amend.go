@@ -13,6 +13,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/training"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
@@ -62,7 +63,7 @@ func amendmentOf(e ledger.Experiment, sets []string) (cmd ledger.ExpAmend, err e
 	if err != nil {
 		return cmd, err
 	}
-	cfg, err := experiment.Parse(filepath.Join(e.Dir, model.ExperimentFile), e.Spec, sets)
+	cfg, err := recipes.Parse(filepath.Join(e.Dir, model.ExperimentFile), e.Spec, sets)
 	if err != nil {
 		return cmd, err
 	}
@@ -73,7 +74,7 @@ func amendmentOf(e ledger.Experiment, sets []string) (cmd ledger.ExpAmend, err e
 	if n := len(e.Cuts); n > 0 {
 		step = int(e.Cuts[n-1].Step)
 	}
-	cfg.Continue(was.Config, step, was.Steps)
+	recipes.Continue(cfg, was.Config, step, was.Steps)
 	text, err := experiment.MarshalStored(cfg)
 	if err != nil {
 		return cmd, err

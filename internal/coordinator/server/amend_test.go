@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -110,7 +110,7 @@ func (s *drivenSite) awaitAmendLevel(t *testing.T) {
 func (s *drivenSite) checkDigest(t *testing.T) {
 	t.Helper()
 	exp := s.exp()
-	cfg, err := experiment.Parse("driven.yaml", exp.Spec, nil)
+	cfg, err := recipes.Parse("driven.yaml", exp.Spec, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

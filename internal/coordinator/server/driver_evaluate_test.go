@@ -16,7 +16,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -119,7 +119,7 @@ func TestAnEvaluationSurvivesFaults(t *testing.T) {
 	s.work(t.Context(), "3", build)
 	<-one.Done()
 
-	cfg, err := experiment.Parse("driven.yaml", []byte(evaluated), nil)
+	cfg, err := recipes.Parse("driven.yaml", []byte(evaluated), nil)
 	check(err)
 	want, err := runs.Train(t.Context(), cfg, runs.Options{Out: filepath.Join(t.TempDir(), "run")})
 	check(err)

@@ -15,7 +15,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
@@ -76,7 +76,7 @@ func TestThePageShowsHowATrainingEnded(t *testing.T) {
 
 // A training in a cluster saves the same pictures as a local one, even if another coordinator continues it.
 func TestClusterKeepsFrames(t *testing.T) {
-	cfg, err := experiment.Parse("driven.yaml", []byte(withFrames), nil)
+	cfg, err := recipes.Parse("driven.yaml", []byte(withFrames), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,7 +20,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/offers"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
@@ -344,7 +344,7 @@ train: {steps: 2000, batch: 8, patience: 3, frames: 0, cut_every: 0, log_every: 
 evaluate: {samples: 10, scans: 2, measure: 0, every: 10, figures: false}
 backend: {kind: go, threads: 1}
 `
-	cfg, err := experiment.Parse(path, []byte(yaml), nil)
+	cfg, err := recipes.Parse(path, []byte(yaml), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/messages"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
@@ -156,7 +157,7 @@ func taken(err error, name string) error {
 
 // renamed returns a resolved experiment with another name, which then also appears in its figures.
 func renamed(yaml []byte, name string) []byte {
-	cfg, err := experiment.Parse("experiment.yaml", yaml, []string{fmt.Sprintf("name=%q", name)})
+	cfg, err := recipes.Parse("experiment.yaml", yaml, []string{fmt.Sprintf("name=%q", name)})
 	if err != nil {
 		return yaml
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 )
 
 // Clients submit stored texts, whose numbers the parser spares.
@@ -14,7 +15,7 @@ func TestASubmissionBeyondALimitIsRefusedByItsKey(t *testing.T) {
 		"averaging.groups: 4096 with 8 shards each":       func(c *experiment.Config) { c.Averaging.Groups, c.Tempering.Split = 4096, 8 },
 		"data.leave_out: takes ":                          func(c *experiment.Config) { c.Data.LeaveOut = []string{strings.Repeat("x", 40_000)} },
 	} {
-		cfg, err := experiment.Parse("x.yaml", []byte("data: {dataset: csv, path: x.csv}\ntrain: {steps: 1}\n"), []string{"averaging.groups=2", "tempering.split=2"})
+		cfg, err := recipes.Parse("x.yaml", []byte("data: {dataset: csv, path: x.csv}\ntrain: {steps: 1}\n"), []string{"averaging.groups=2", "tempering.split=2"})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 )
 
@@ -96,12 +97,12 @@ func listChanges(e *ledger.Experiment) (changes []api.ChangedSetting, err error)
 		return nil, nil
 	}
 	path := filepath.Join(e.Dir, model.ExperimentFile)
-	is, err := experiment.Parse(path, e.Spec, nil)
+	is, err := recipes.Parse(path, e.Spec, nil)
 	if err != nil {
 		return nil, nil
 	}
 	for _, r := range slices.Backward(e.Revisions) {
-		was, err := experiment.Parse(path, r.Spec, nil)
+		was, err := recipes.Parse(path, r.Spec, nil)
 		if err != nil {
 			break
 		}

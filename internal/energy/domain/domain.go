@@ -29,9 +29,6 @@ type Domain struct {
 	ignored, rotated int // see [Domain.Symmetries]
 }
 
-// Suits reports whether the steps of a kind of sampler commute with the maps of a domain, if its mass is diagonal.
-func Suits(kind string) bool { return kind == "mala" || kind == "hmc" || kind == "langevin" }
-
 // New returns the product of intervals, [dim]; nil if all are free.
 func New(intervals []interval.Interval) *Domain {
 	if !slices.ContainsFunc(intervals, func(in interval.Interval) bool { return in != interval.Free() }) {

@@ -47,7 +47,7 @@ func WhyFixed(key string, was, is *experiment.Config) string {
 
 // whyNoBlend is [WhyFixed] for model.blend, as far as the experiment tells. Only its network shows whether it is a formula.
 func whyNoBlend(is *experiment.Config) string {
-	if status := is.CheckRecipe(); is.Model.Blend && status.Level < experiment.RecipeWall {
+	if status := is.Recipe(); is.Model.Blend && status.Level < experiment.RecipeWall {
 		return "a blend does not work with " + status.Obstacle
 	}
 	return ""

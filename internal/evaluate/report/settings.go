@@ -7,6 +7,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 )
 
 // writtenSettings returns the keys and values of an experiment in the form of [experiment.Marshal], as in a run's folder. It does not check
@@ -41,7 +42,7 @@ func SettingsMap(text []byte) map[string]string {
 
 // SettingsOf returns the settings of a resolved experiment whose relative paths start at dir; none if it cannot be read.
 func SettingsOf(yaml []byte, dir string) []dashboard.Setting {
-	c, err := experiment.Parse(filepath.Join(dir, model.ExperimentFile), yaml, nil)
+	c, err := recipes.Parse(filepath.Join(dir, model.ExperimentFile), yaml, nil)
 	if err != nil {
 		return nil
 	}

@@ -29,8 +29,8 @@ const (
 	// UsualDim is the largest number of coordinates for which the mixture is a default or a baseline, and MaxDim that for which it can be
 	// fitted: each set of axes needs many eigendecompositions.
 	UsualDim, MaxDim = 256, 1024
-	// UsualSets is the default of [ScaleOptions.Sets], and MaxSets its limit.
-	UsualSets, MaxSets = 16, 64
+	// UsualSets is the default of [ScaleOptions.Sets].
+	UsualSets = 16
 	// MinRows is the number of rows that a fit needs.
 	MinRows = 20
 

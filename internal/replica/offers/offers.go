@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/samplejob"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -23,12 +24,11 @@ import (
 
 // Config returns the experiment of an offer, whose data it fetches.
 func Config(offer replica.Offer) (*experiment.Config, error) {
-	cfg, err := experiment.Parse(filepath.Join(offer.Dir, model.ExperimentFile), offer.Experiment, nil)
+	cfg, err := recipes.Parse(filepath.Join(offer.Dir, model.ExperimentFile), offer.Experiment, nil)
 	if err != nil {
 		return nil, err
 	}
 	cfg.Files = offer.Files
-	cfg.SeeModel() // the evaluation's advice compares with the defaults
 	return cfg, cfg.PlaceData(func(f experiment.DataFile) (string, error) {
 		if offer.Data == nil {
 			return "", fmt.Errorf("%s: the coordinators have %s, and this replica has no folder for data", f.Key, f.Path)

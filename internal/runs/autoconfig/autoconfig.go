@@ -18,6 +18,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 )
 
@@ -42,7 +43,7 @@ const commonSide = 32
 
 // A source is an experiment whose data keys are still to be chosen.
 type source struct {
-	name string // of its file, see [experiment.Parse]
+	name string // of its file, see [recipes.Parse]
 	text []byte
 	sets []string
 	own  []setting // that follow from the path of the data
@@ -67,7 +68,7 @@ func (s source) parse(settings ...setting) (*experiment.Config, error) {
 	for _, one := range settings {
 		sets = append(sets, one.override())
 	}
-	cfg, err := experiment.ParseLocal(s.name, s.text, append(sets, s.sets...))
+	cfg, err := recipes.ParseLocal(s.name, s.text, append(sets, s.sets...))
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +93,7 @@ func (s source) parseUnchosen() (*experiment.Config, setting, error) {
 	return nil, setting{}, err
 }
 
-// Complete is [experiment.ParseLocal] with the data keys that suit the rows, as far as the experiment leaves them open. If a run is resumed,
+// Complete is [recipes.ParseLocal] with the data keys that suit the rows, as far as the experiment leaves them open. If a run is resumed,
 // nothing is chosen, since it keeps its own keys. Errors are an [*experiment.Error], or those of reading the data.
 func Complete(name string, text []byte, sets []string, resumed bool) (*experiment.Config, error) {
 	s := source{name: name, text: text, sets: sets, frontEnd: program}

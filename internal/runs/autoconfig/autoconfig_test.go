@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -157,7 +158,7 @@ func TestDataChooseTheirRecipe(t *testing.T) {
 				t.Fatal(err)
 			}
 			write(t, "elsewhere/e.yaml", text)
-			loaded, err := experiment.Load("elsewhere/e.yaml", nil)
+			loaded, err := recipes.Load("elsewhere/e.yaml", nil)
 			if err != nil {
 				t.Fatalf("%v\n%s", err, text)
 			}
@@ -170,7 +171,7 @@ func TestDataChooseTheirRecipe(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if resumed.KeepDefaults(c.Config); !resumed.Equal(c.Config) {
+			if recipes.KeepDefaults(resumed, c.Config); !resumed.Equal(c.Config) {
 				differences, _ := experiment.Differences([]*experiment.Config{c.Config, resumed})
 				t.Errorf("a resumed run differs: %v", differences)
 			}

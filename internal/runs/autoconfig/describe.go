@@ -34,7 +34,7 @@ func recipeOf(cfg *experiment.Config) recipe {
 	if cfg.Data.Aligned() && cfg.Model.Kind == "pairwise" {
 		return potts
 	}
-	return map[model.Kind]recipe{model.Plain: plain, model.Table: table, model.Noise: noise, model.Scales: scales, model.Discrete: discrete, model.Flow: flow, model.Conditional: conditional}[model.KindOf(cfg)]
+	return map[model.Kind]recipe{model.Plain: plain, model.Table: table, model.Noise: noise, model.Scales: scales, model.Discrete: discrete, model.Flow: flow, model.Conditional: conditional}[cfg.Recipe().Kind]
 }
 
 // summary returns [Choice.Summary].

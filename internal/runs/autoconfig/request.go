@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -76,7 +77,7 @@ func (o *Request) takeFrozen() (frozen []string, _ error) {
 			others = append(others, set)
 			continue
 		}
-		cfg, err := experiment.Parse("model.yaml", []byte("{data: {dataset: two_moons}, train: {steps: 1}, model: {kind: onnx, path: network.onnx}}"), []string{set})
+		cfg, err := recipes.Parse("model.yaml", []byte("{data: {dataset: two_moons}, train: {steps: 1}, model: {kind: onnx, path: network.onnx}}"), []string{set})
 		if err != nil {
 			return nil, err
 		}
@@ -168,7 +169,7 @@ func (o Request) Network() models.Network {
 // config returns the experiment, as if it were in a file. Built-in parts get the recipe that suits the rows, as on the command line.
 func (o Request) config(file string) (*experiment.Config, error) {
 	if !o.builtIn() {
-		return experiment.Parse(file, o.experiment(), o.sets())
+		return recipes.Parse(file, o.experiment(), o.sets())
 	}
 	return Complete(file, o.experiment(), o.sets(), o.Resume && HasCheckpoint(o.Dir))
 }

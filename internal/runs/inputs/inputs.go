@@ -24,6 +24,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -98,7 +99,7 @@ func (s *Set) AddRun(dir string) {
 		}
 	}
 	added := run{dir: dir}
-	if cfg, err := experiment.Load(filepath.Join(dir, model.ExperimentFile), nil); err == nil {
+	if cfg, err := recipes.Load(filepath.Join(dir, model.ExperimentFile), nil); err == nil {
 		added.cfg = cfg
 		s.addExperiment(cfg, of)
 	}

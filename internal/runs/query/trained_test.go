@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/runs/query"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
@@ -27,7 +27,7 @@ func train(t *testing.T, name, content string, sets ...string) *query.Model {
 		t.Fatal(err)
 	}
 	text := fmt.Sprintf("data: {path: %q}\ntrain: {steps: 20, frames: 0}\nevaluate: {samples: 64, figures: false}\nbackend: {kind: go}\n", path)
-	cfg := must(experiment.ParseLocal(filepath.Join(filepath.Dir(path), "test.yaml"), []byte(text), sets))(t)
+	cfg := must(recipes.ParseLocal(filepath.Join(filepath.Dir(path), "test.yaml"), []byte(text), sets))(t)
 	must(runs.Train(t.Context(), cfg, runs.Options{Out: dir}))(t)
 	return open(t, dir)
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -17,12 +18,12 @@ import (
 
 // sameBase returns an error if the experiment differs from the one of the trainings in the folder. Files may have moved.
 func (p *Plan) sameBase() error {
-	began, err := experiment.Load(filepath.Join(p.dir, baseFile), nil)
+	began, err := recipes.Load(filepath.Join(p.dir, baseFile), nil)
 	if err != nil {
 		return fmt.Errorf("the sweep in %s: %w", p.dir, err)
 	}
 	now := p.base.Clone()
-	now.KeepDefaults(began)
+	recipes.KeepDefaults(now, began)
 	differences, err := experiment.Differences([]*experiment.Config{began, now})
 	if err != nil {
 		return err

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -76,7 +76,7 @@ func TestTheBestExperimentRepeatsItsTrial(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cfg, err := experiment.Load(r.BestFile, nil)
+	cfg, err := recipes.Load(r.BestFile, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -87,7 +87,7 @@ func TestTheBestExperimentRepeatsItsTrial(t *testing.T) {
 	if info, err := runlog.ReadRunInfo(p.Folder(p.Trials[0])); err != nil || info.Digest != again.Digest {
 		t.Errorf("%s, %v, want the digest %s", info.Digest, err, again.Digest)
 	}
-	if experiment.IsGiven(cfg, "optimizer.lr") {
+	if cfg.IsGiven("optimizer.lr") {
 		t.Error("it states defaults, which then do not follow other steps")
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 )
 
@@ -67,9 +68,9 @@ type PlanOptions struct {
 	Search      bool // choose settings while the sweep runs, see [Plan.Search]; the plan starts with one training run
 	SkipInvalid bool // leave out combinations that are not valid experiments, instead of refusing the sweep
 
-	// DataDir is the folder in which replicas read the data, see [experiment.ForReplicas]; "" for that of the experiment's file.
+	// DataDir is the folder in which replicas read the data, see [recipes.ForReplicas]; "" for that of the experiment's file.
 	DataDir string
-	// Reader reads the experiment with the settings of a run; nil for [experiment.ForReplicas].
+	// Reader reads the experiment with the settings of a run; nil for [recipes.ForReplicas].
 	Reader Reader
 	// Given is the file of a later export of the experiment, whose network [Plan.Open] compares with the sweep's; "" for none.
 	Given string
@@ -84,7 +85,7 @@ type Reader interface {
 func New(file string, sets []string, o PlanOptions) (*Plan, error) {
 	p := &Plan{File: file, reader: o.Reader, models: buildable{}, given: o.Given}
 	if p.reader == nil {
-		p.reader = experiment.ForReplicas{DataDir: o.DataDir}
+		p.reader = recipes.ForReplicas{DataDir: o.DataDir}
 	}
 	settings, err := parseSettings(sets)
 	if err != nil {

@@ -35,10 +35,10 @@ func (p *Plan) chooseSplit(combinations [][]string) (split []string) {
 		if first == nil {
 			first = left
 		}
-		if !experiment.IsGiven(cfg, validationKey) {
+		if !cfg.IsGiven(validationKey) {
 			validation = append(validation, *cmp.Or(cfg.Data.ValidationFraction, new(0.0)))
 		}
-		if !experiment.IsGiven(cfg, testKey) && cfg.Data.TestFraction != nil {
+		if !cfg.IsGiven(testKey) && cfg.Data.TestFraction != nil {
 			test = append(test, *cfg.Data.TestFraction)
 		}
 	}
@@ -107,6 +107,6 @@ func (p *Plan) LacksValidationRows() bool {
 	return slices.ContainsFunc(p.Trials, func(t *Trial) bool {
 		d := t.Config.Data
 		hasTest := d.TestPath != "" || d.TestFraction != nil && *d.TestFraction > 0
-		return p.index.Split != nil && hasTest && experiment.IsGiven(t.Config, validationKey) && *cmp.Or(d.ValidationFraction, new(1.0)) == 0
+		return p.index.Split != nil && hasTest && t.Config.IsGiven(validationKey) && *cmp.Or(d.ValidationFraction, new(1.0)) == 0
 	})
 }

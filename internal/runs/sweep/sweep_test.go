@@ -16,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/runs"
 	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -289,7 +290,7 @@ func TestSweepGoesOn(t *testing.T) {
 		t.Error("the table is not sorted by its figure")
 	}
 	// The best settings are the experiment of that training, under a name of their own.
-	cfg, err := experiment.Load(result.BestFile, nil)
+	cfg, err := recipes.Load(result.BestFile, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -29,7 +30,7 @@ backend: go
 // ParseOnFiles returns a short training whose data section names files in dir. more has further sections.
 func ParseOnFiles(t *testing.T, dir, data, more string, sets ...string) *experiment.Config {
 	t.Helper()
-	c, err := experiment.Parse(filepath.Join(dir, "test.yaml"), []byte(strings.NewReplacer("DATA", data, "MORE", more).Replace(fileRun)), sets)
+	c, err := recipes.Parse(filepath.Join(dir, "test.yaml"), []byte(strings.NewReplacer("DATA", data, "MORE", more).Replace(fileRun)), sets)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -121,7 +122,7 @@ backend: {kind: go}
 	}
 	return file, func(sets ...string) *experiment.Config {
 		t.Helper()
-		cfg, err := experiment.ParseLocal(filepath.Join(filepath.Dir(file), "modes.yaml"), []byte(text), sets)
+		cfg, err := recipes.ParseLocal(filepath.Join(filepath.Dir(file), "modes.yaml"), []byte(text), sets)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -72,7 +73,7 @@ backend: {kind: KIND}
 // Parse reads one of the experiments above, with kind as its backend and with overrides.
 func Parse(t *testing.T, kind, text string, sets ...string) *experiment.Config {
 	t.Helper()
-	c, err := experiment.Parse(filepath.Join(t.TempDir(), "test.yaml"), []byte(strings.ReplaceAll(text, "KIND", kind)), sets)
+	c, err := recipes.Parse(filepath.Join(t.TempDir(), "test.yaml"), []byte(strings.ReplaceAll(text, "KIND", kind)), sets)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -89,8 +90,9 @@ func listCardCounts(on Machines) []int {
 func (e estimator) limitGrowth() int {
 	const minWeights = 1 << 16
 	cfg := model.Undivided(e.model)
-	factor := min(maxBatchFactor, cfg.MaxBatchFactor())
-	if !cfg.CanGrow() || models.NumParams(e.model.Network) < minWeights {
+	canGrow, factor := recipes.FindGrowth(cfg)
+	factor = min(maxBatchFactor, factor)
+	if !canGrow || models.NumParams(e.model.Network) < minWeights {
 		return factor
 	}
 	batch := e.model.Config.Train.Batch

@@ -14,6 +14,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
@@ -57,7 +58,8 @@ func newNote(text string) runlog.Note { return runlog.Note{Code: "shards", Text:
 // IsOpen reports whether the layout of an experiment on some replicas depends on whether they have GPUs.
 func IsOpen(cfg *experiment.Config, replicas int) bool {
 	mayUseGPUs := cfg.Backend.Kind == backend.Auto || cfg.Backend.Kind == backend.CUDA
-	return mayUseGPUs && (cfg.MaxBatchFactor() > 1 || cfg.Clone().ChooseShards(replicas, 0, "") != "")
+	_, factor := recipes.FindGrowth(cfg)
+	return mayUseGPUs && (factor > 1 || recipes.ChooseShards(cfg.Clone(), replicas, 0, "") != "")
 }
 
 // choose returns the layout of a model that was built by [model.OnReplicas] for all replicas. On CPUs, and with given shards, it is that one.
@@ -131,7 +133,7 @@ func Build(ctx context.Context, on Machines, build func(model.Division) (*model.
 // rungs, and for a choice among GPUs. If that fails, as when only the replicas have the data, the job gets a shard for each replica, and a warning.
 func Apply(ctx context.Context, cfg *experiment.Config, on Machines) (*experiment.Config, Choice) {
 	rungs, ofRungs := 0, ""
-	if cfg.LeavesRungsOpen() {
+	if recipes.LeavesRungsOpen(cfg) {
 		m, err := model.BuildWarm(cfg, model.OnReplicas(model.Own{}, on.Replicas), "")
 		if err == nil {
 			rungs, ofRungs, err = model.MeasureRungs(ctx, m)
@@ -140,7 +142,7 @@ func Apply(ctx context.Context, cfg *experiment.Config, on Machines) (*experimen
 			ofRungs = fmt.Sprintf("the ladder keeps %d rungs, since the job cannot be tried here: %v", cfg.Tempering.Rungs, err)
 		}
 		cfg = cfg.Clone()
-		cfg.ChooseRungs(rungs)
+		recipes.ChooseRungs(cfg, rungs)
 	}
 	cfg, choice := divide(ctx, cfg, on)
 	return cfg, choice.withRungs(rungs, ofRungs)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -34,7 +35,7 @@ func loadJob(t *testing.T, n, columns int) func(sets ...string) *experiment.Conf
 		t.Fatal(err)
 	}
 	return func(sets ...string) *experiment.Config {
-		cfg, err := experiment.ParseLocal(filepath.Join(dir, "large.yaml"), []byte(text), sets)
+		cfg, err := recipes.ParseLocal(filepath.Join(dir, "large.yaml"), []byte(text), sets)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -73,7 +74,7 @@ func TestTheLayoutFollowsTheMachines(t *testing.T) {
 		if err := cfg.Validate(); err != nil || cfg.MeasuringChains() != 128 || cfg.Train.MaxScans != given.Train.MaxScans || cfg.Train.Patience == 0 {
 			t.Errorf("%s: %+v, %+v and %v, want the scans and the validation of one card", tc.name, cfg.Train, cfg.Evaluate, err)
 		}
-		given.KeepDefaults(cfg)
+		recipes.KeepDefaults(given, cfg)
 		if differences, err := experiment.Differences([]*experiment.Config{given, cfg}); err != nil || len(differences) > 0 {
 			t.Errorf("%s: a resumed run differs in %v, error %v", tc.name, differences, err)
 		}
@@ -97,7 +98,7 @@ func TestEveryLossGrowsOverSeveralMachines(t *testing.T) {
 		if err := cfg.Validate(); err != nil || !hasGrown || a.Groups != 2 || a.Outer != "sync" || a.Format != "bf16" || !a.RoundGradients {
 			t.Errorf("%v: %+v, %v: %s", sets, a, err, choice.Note.Text)
 		}
-		given.KeepDefaults(cfg)
+		recipes.KeepDefaults(given, cfg)
 		if differences, err := experiment.Differences([]*experiment.Config{given, cfg}); err != nil || len(differences) > 0 {
 			t.Errorf("%v: a resumed run differs in %v, error %v", sets, differences, err)
 		}
@@ -126,7 +127,7 @@ func TestChecksBecomeRarerWithTheGPUs(t *testing.T) {
 			t.Errorf("%s: a check every %d steps with a patience of %d, want %d times %d with %d: %s",
 				tc.name, cfg.Evaluate.Every, cfg.Train.Patience, tc.factor, given.Evaluate.Every, tc.patience, choice.Note.Text)
 		}
-		given.KeepDefaults(cfg)
+		recipes.KeepDefaults(given, cfg)
 		if differences, err := experiment.Differences([]*experiment.Config{given, cfg}); err != nil || len(differences) > 0 {
 			t.Errorf("%s: a resumed run differs in %v, error %v", tc.name, differences, err)
 		}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
@@ -17,7 +17,7 @@ const minWorkOfThread = 5e6
 // the replicas that hold them, so that the bits of given shards do not depend on the replicas. It fails if the network cannot be built.
 func ChooseThreads(ctx context.Context, m *model.Model, cores int) error {
 	cfg, shards := m.Config, m.Layout()
-	if cores /= shards.NumShards(); cores <= backend.DefaultConfig().Threads || !experiment.LeavesThreadsOpen(cfg) {
+	if cores /= shards.NumShards(); cores <= backend.DefaultConfig().Threads || !recipes.LeavesThreadsOpen(cfg) {
 		return nil
 	}
 	work, err := model.CountWork(ctx, m)
@@ -28,7 +28,7 @@ func ChooseThreads(ctx context.Context, m *model.Model, cores int) error {
 	if cfg.Loss.Chains() {
 		rows = max(rows+shards.Chains, shards.Rungs*shards.Chains)
 	}
-	experiment.ChooseThreads(cfg, countThreads(float64(work.MultiplyAdds())*float64(rows)/float64(shards.PerGroup()), cores))
+	recipes.ChooseThreads(cfg, countThreads(float64(work.MultiplyAdds())*float64(rows)/float64(shards.PerGroup()), cores))
 	return nil
 }
 

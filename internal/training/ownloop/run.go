@@ -11,8 +11,10 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -44,7 +46,7 @@ func writeExperiment(cfg *experiment.Config, dir string) error {
 // WriteRun writes into a new or empty folder what a training has when it is interrupted after its last step: resuming it evaluates the
 // model. cfg is the experiment of the chains, with their number of steps as train.steps, and perhaps with test rows.
 func (c *Chains) WriteRun(cfg *experiment.Config, dir, version string) error {
-	cfg = cfg.ForWarmStart(c.model.Config.Model.Base).ForOwnLoop(model.ReferenceMixture(c.model) != nil)
+	cfg = recipes.WithOwnLoop(recipes.WithStart(cfg, c.model.Config.Model.Base, datasets.Affine{}), model.ReferenceMixture(c.model) != nil)
 	constants := c.model.Constants()
 	m, err := model.BuildWith(cfg, model.Own{}, &constants)
 	if err != nil {
