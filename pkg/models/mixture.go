@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	. "github.com/gomlx/gomlx/core/graph"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 )
 
 // mixture is E(x) = −log Σₖ exp(aₖ − ½‖x − mₖ‖²/s²), round Gaussians of one fixed width whose logits a and means m are trained. The masses
@@ -72,5 +74,5 @@ func (e *mixture) Energy(x *Node, weights []*Node) *Node {
 		logits := Concatenate([]*Node{weights[1], ConstAs(x, []float64{0})}, 0)
 		logs = Add(logs, ExpandAxes(logits, 0))
 	}
-	return Neg(logSumExp(logs))
+	return Neg(derivatives.LogSumExp(logs))
 }

@@ -447,7 +447,7 @@ func (l *NormalMixtureNodes) each(x, matrix *Node, n int) *Node {
 // LogDensity builds log q(x), normalised: x [batch, dim] → [batch].
 func (l *NormalMixtureNodes) LogDensity(x *Node) *Node {
 	if l.scales != nil {
-		return logSumExp(l.scales.LogTerms(x))
+		return derivatives.LogSumExp(l.scales.LogTerms(x))
 	}
 	if d := l.discrete; d != nil {
 		each, common := d.logDensities(x)
@@ -463,9 +463,7 @@ func (l *NormalMixtureNodes) logNormals(x, logs *Node) *Node {
 	z := Sub(l.each(Sub(x, l.centre), l.whiten, l.components), l.offsets)
 	square := ReduceSum(Reshape(Square(z), batch, l.components, l.dim), -1) // [batch, K]
 	terms := Sub(logs, Div(ExpandAxes(square, -1), MulScalar(Square(l.widths), 2)))
-	terms = Reshape(terms, batch, -1)
-	top := StopGradient(ReduceMax(terms, -1))
-	return Add(top, Log(ReduceSum(derivatives.ExpBelow(terms, ExpandAxes(top, -1)), -1)))
+	return derivatives.LogSumExp(Reshape(terms, batch, -1))
 }
 
 // FromNormal turns standard normals z [batch, dim] into draws, with uniform numbers u [batch, [NormalMixture.Uniforms]].

@@ -94,7 +94,7 @@ func (s Shape) Build(parts []*Node, x *Node) *Nodes {
 	h := silu(layer(silu(layer(u, FirstWeight)), SecondWeight))
 	b, k, d := x.Shape().Dimensions[0], s.Components, s.Dim
 	logits := layer(h, LogitWeight)
-	q := &Nodes{shape: s, shift: row(YShift), scale: row(YScale), logWeights: Sub(logits, Reshape(logSumExpOfRows(logits), b, 1))}
+	q := &Nodes{shape: s, shift: row(YShift), scale: row(YScale), logWeights: Sub(logits, Reshape(derivatives.LogSumExp(logits), b, 1))}
 	q.means = Add(Reshape(layer(h, MeanWeight), b, k, d), Reshape(times(u, Slope), b, 1, d))
 	q.logPrecisions = Reshape(MulScalar(Tanh(MulScalar(layer(h, PrecisionWeight), 1.0/maxLogPrecision)), maxLogPrecision), b, k, d)
 	switch s.Covariance {
@@ -120,12 +120,6 @@ func triangle(like *Node, n, below int) *Node {
 func silu(x *Node) *Node {
 	h := MulScalar(x, 0.5)
 	return Add(h, Mul(h, Tanh(h)))
-}
-
-// logSumExpOfRows reduces v [n, K] to [n].
-func logSumExpOfRows(v *Node) *Node {
-	top := StopGradient(ReduceMax(v, -1))
-	return Add(Log(ReduceSum(derivatives.ExpBelow(v, ExpandAxes(top, -1)), -1)), top)
 }
 
 // LogDensity builds log q(y | x), normalised: y [n, D] → [n].

@@ -3,6 +3,8 @@ package mdn
 import (
 	"math"
 	"slices"
+
+	"gonum.org/v1/gonum/floats"
 )
 
 // Products are rounded before they are added, as everywhere on the way of a training, since compilers for ARM would fuse the two.
@@ -72,7 +74,7 @@ func (n *Network) At(x []float64) *Mixture {
 	for _, p := range n.members() {
 		u, h := hidden(p, x)
 		logits := linear(p[LogitWeight], p[LogitBias], h)
-		total := logSumExp(logits)
+		total := floats.LogSumExp(logits)
 		for _, logit := range logits {
 			q.weights = append(q.weights, (1-n.wideShare())*math.Exp(logit-total)/float64(n.Members()))
 		}
@@ -112,14 +114,6 @@ func (n *Network) sharedInverse() []float64 {
 		}
 	}
 	return inverse
-}
-
-func logSumExp(v []float64) float64 {
-	top, sum := slices.Max(v), 0.0
-	for _, x := range v {
-		sum += math.Exp(x - top)
-	}
-	return top + math.Log(sum)
 }
 
 // Components returns the number of components, including the wide one, which is the last.
@@ -171,7 +165,7 @@ func (q *Mixture) LogDensity(y []float64) float64 {
 			logs[k] += math.Log(precision)
 		}
 	}
-	return logSumExp(logs) - float64(float64(q.dim)*halfLog2Pi)
+	return floats.LogSumExp(logs) - float64(float64(q.dim)*halfLog2Pi)
 }
 
 var halfLog2Pi = math.Log(2*math.Pi) / 2

@@ -15,12 +15,12 @@ import (
 )
 
 // LogDensity builds log q(x): x [batch, Dim] → [batch].
-func (q *Mixture) LogDensity(x *Node) *Node { return buildLogSum(q.buildAllTerms(x)) }
+func (q *Mixture) LogDensity(x *Node) *Node { return derivatives.LogSumExp(q.buildAllTerms(x)) }
 
 // LogDensityAndReweighed builds [Mixture.LogDensity] of q and of q.Reweigh(logFactors), which share nearly all work.
 func (q *Mixture) LogDensityAndReweighed(x *Node, logFactors []float32) (own, reweighed *Node) {
 	terms := q.buildAllTerms(x)
-	return buildLogSum(terms), buildLogSum(Add(terms, buildConstant(x, logFactors, 1, q.Components())))
+	return derivatives.LogSumExp(terms), derivatives.LogSumExp(Add(terms, buildConstant(x, logFactors, 1, q.Components())))
 }
 
 // buildAllTerms builds the logarithms of the terms of q: x [batch, Dim] → [batch, K].
@@ -39,15 +39,6 @@ func (q *Mixture) buildAllTerms(x *Node) *Node {
 		heights[k] += float64(powers[k] * math.Log(degrees))
 	}
 	return Sub(ofComponents(heights), Mul(Log(Add(squares, ofComponents(q.Degrees))), ofComponents(powers)))
-}
-
-// buildLogSum builds the logarithm of the sum of some terms from theirs: [batch, K] → [batch].
-func buildLogSum(terms *Node) *Node {
-	if terms.Shape().Dim(1) == 1 {
-		return Reshape(terms, terms.Shape().Dim(0))
-	}
-	top := StopGradient(ReduceMax(terms, -1))
-	return Add(top, Log(ReduceSum(derivatives.ExpBelow(terms, ExpandAxes(top, -1)), -1)))
 }
 
 // buildSquares builds the squared distances from the components: x [batch, Dim] → [batch, K].
