@@ -32,9 +32,6 @@ type adapting struct {
 	sizes   *tempering.StepSizes // nil if step sizes are fixed
 	factors []float64            // [K], the starting values of sizes
 	scales  *learningScales      // nil if steps use none
-	// earlierSteps keeps the rules for step sizes to which the factors in a cut of an earlier version are adapted, see
-	// [cuts.Meta.BoundedSteps].
-	earlierSteps bool
 
 	reference models.Gaussian // in use on a linear path
 	fitted    moments         // of the target chains since the last refit
@@ -54,7 +51,7 @@ func (t *Trainer) newAdapting() error {
 	if cfg.Rungs != sp.Rungs || cfg.Chains != sp.Chains {
 		return fmt.Errorf("engine: tempering of %d rungs and %d chains, want those of the shard, %d and %d", cfg.Rungs, cfg.Chains, sp.Rungs, sp.Chains)
 	}
-	t.adapting = adapting{earlierSteps: t.cfg.earlierSteps}
+	t.adapting = adapting{}
 	a := &t.adapting
 	var err error
 	if start := t.cfg.Start.Betas; start != nil {
@@ -172,14 +169,15 @@ func (t *Trainer) factors() []float64 {
 	return out
 }
 
+// rungStepSizes returns the step sizes of the rungs, [K], if that of the target is eps before its adaptation.
 func (t *Trainer) rungStepSizes(eps float64) []float64 {
-	return t.stepSizesBy(t.adapting.earlierSteps, eps)
+	sampler := t.cfg.Spec.Sampler
+	return t.adaptSizes(sampler.RungStepSizes(eps, t.betas(), inUnitsOf(sampler.Mass, t.referenceStd())), eps)
 }
 
-// stepSizesBy returns the step sizes of the rungs, [K], by the present rules or by those of earlier versions.
-func (t *Trainer) stepSizesBy(earlier bool, eps float64) []float64 {
+// referenceStd returns the standard deviations of the reference that bound the step sizes, [dim]; nil if there are none.
+func (t *Trainer) referenceStd() (std []float64) {
 	sp := t.cfg.Spec
-	var std []float64
 	if sp.Reference != nil {
 		std = t.adapting.reference.Std
 	}
@@ -187,13 +185,12 @@ func (t *Trainer) stepSizesBy(earlier bool, eps float64) []float64 {
 	if inMixtureUnits || sp.contextMixture() != nil {
 		std = slices.Repeat([]float64{1}, sp.dim())
 	}
-	if !earlier {
-		std = inUnitsOf(sp.Sampler.Mass, std)
-	}
-	out := sp.Sampler.RungStepSizes(eps, t.betas(), std)
-	for k := 0; earlier && k < len(out); k++ {
-		out[k] = max(out[k], eps)
-	}
+	return std
+}
+
+// adaptSizes applies the noise levels and the adapted factors to step sizes [K], in place.
+func (t *Trainer) adaptSizes(out []float64, eps float64) []float64 {
+	sp := t.cfg.Spec
 	if sp.noisy() != nil { // the noise sets the narrowest direction of a rung
 		for k, sigma := range sp.sigmas(t.betas()) {
 			out[k] = eps * float64(sigma*sigma)
@@ -273,7 +270,7 @@ func (t *Trainer) moveSizes() {
 		return
 	}
 	// Rungs that learn their scales get new step sizes with these.
-	fell := !a.earlierSteps && !sp.Sampler.Learns() && a.sizes.Fall(sp.Chains*sp.Sampler.Steps)
+	fell := !sp.Sampler.Learns() && a.sizes.Fall(sp.Chains*sp.Sampler.Steps)
 	if moved := a.sizes.Move(); moved || fell {
 		t.tablesAt = tables{}
 	}

@@ -196,7 +196,9 @@ func (t *Trainer) Restore(cut *checkpoint.Cut) error {
 	}
 	t.step, t.scan, t.plan, t.contextStep = meta.Step, meta.Scan, plan, -1
 	t.perm = identityPerm(sp.rows())
-	t.adapting.earlierSteps = t.cfg.earlierSteps || !meta.BoundedSteps && t.boundMatters()
+	if !meta.BoundedSteps {
+		t.convertEarlierSizes()
+	}
 	t.tablesAt = tables{}
 	return t.setSteps(t.step)
 }
@@ -240,7 +242,7 @@ func (t *Trainer) arrays(a *adaptation) []cuts.Array {
 func (t *Trainer) adapted(meta *cuts.Meta) []cuts.Array {
 	a := &t.adapting
 	meta.Points, meta.RefitAt, meta.Fitted = a.points, a.refitAt, a.fitted.n
-	meta.BoundedSteps = !a.earlierSteps && t.boundMatters()
+	meta.BoundedSteps = t.findEarlierRatios() != nil
 	out := adaptation{betas: t.betas(), reference: a.reference, weights: t.weights}
 	out.fitted.sum, out.fitted.squares = slices.Clone(a.fitted.sum), slices.Clone(a.fitted.squares)
 	if a.swaps != nil {

@@ -1,11 +1,14 @@
 package engine
 
 import (
+	"bytes"
 	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
@@ -172,5 +175,28 @@ func TestEarlierCutsOfDiscreteStates(t *testing.T) {
 	other.Spec.Space.Of = []int{3, 3, 3, 2}
 	if err := newTrainer(t, b, other).Restore(&cut); err == nil || !strings.Contains(err.Error(), "its states are 4 sites of 3 values") {
 		t.Errorf("a cut of another space: %v", err)
+	}
+}
+
+// Earlier versions gave hot rungs at least the step size of the target, however narrow the reference was.
+func TestEarlierCutsKeepTheirAdaptedStepSizes(t *testing.T) {
+	const eps, width = 0.1, 0.05
+	b := testutil.Backend(t, backend.Go)
+	cfg, theta := spanModel(t, b, 2, tempering.Config{Chains: 4}, 1)
+	cfg.Spec.Reference = &models.Gaussian{Mean: []float64{0, 0}, Std: []float64{width, width}}
+	tr := startedSampler(t, b, cfg, theta).t
+	today, cut := tr.StepSizes(), must[checkpoint.Cut](t)(tr.Cut())
+	if err := tr.Restore(&cut); err != nil || !slices.Equal(tr.StepSizes(), today) || today[1] > width*width {
+		t.Fatalf("step sizes %v after %v, want the same short ones: %v", tr.StepSizes(), today, err)
+	}
+	cut.Meta = bytes.Replace(cut.Meta, []byte(`,"bounded_steps":true`), nil, 1)
+	for _, which := range []string{"the earlier cut", "the next cut"} {
+		if err := tr.Restore(&cut); err != nil {
+			t.Fatal(err)
+		}
+		if got := tr.StepSizes(); !floats.EqualApprox(got, slices.Repeat([]float64{eps}, len(got)), 1e-12) {
+			t.Errorf("step sizes %v from %s, want %g on every rung", got, which, eps)
+		}
+		cut = must[checkpoint.Cut](t)(tr.Cut())
 	}
 }

@@ -78,7 +78,7 @@ func (s *Sampler) ScanShard(task []byte) (answer []byte, err error) {
 			return nil, err
 		}
 	}
-	if ladders.epoch != t.Epoch || ladders.t.scan > t.Span.From || t.Span.Sizes != nil && ladders.t.scan != t.Span.From {
+	if ladders.epoch != t.Epoch || ladders.t.scan > t.Span.From {
 		return encodeGob(shardAnswer{Missing: true})
 	}
 	records, err := ladders.run(t.Span)

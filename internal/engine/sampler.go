@@ -33,13 +33,11 @@ type SamplerConfig struct {
 	// Programs can be shared with other samplers on the same backend; nil: those of Beside, or new ones.
 	Programs *Programs
 	// Shards divides the ladders into so many parts with random numbers of their own, for [Sampler.Delegate]; 0 is 1. It must divide
-	// Spec.Chains. Within a round each part adapts its own step sizes.
+	// Spec.Chains. Within a round each part adapts its own step sizes, and their geometric means begin the next.
 	Shards int
 	// Contexts has the context of every ladder of a conditional energy, [Spec.Chains·Spec.Context]. The
 	// statistics of a round pool the ladders, so they only describe one distribution if all have the same context.
 	Contexts []float32
-	// UnboundedSteps gives hot rungs at least the step size of the target, as versions up to commit 49120396 did, whose checkpoints need it.
-	UnboundedSteps bool
 
 	layout Layout // for the test of placements; zero for one shard
 }
@@ -99,7 +97,7 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 		shared = cfg.Beside.programs
 	}
 	t, err := NewTrainer(b, TrainerConfig{Spec: sp, Tempering: cfg.Tempering, Start: cfg.Start, StepsBefore: cfg.StepsBefore,
-		Buffer: buffer.Config{Size: sp.Chains, Init: cfg.Init}, Data: cfg.Data, Programs: shared, Layout: cfg.layout, earlierSteps: cfg.UnboundedSteps})
+		Buffer: buffer.Config{Size: sp.Chains, Init: cfg.Init}, Data: cfg.Data, Programs: shared, Layout: cfg.layout})
 	if err != nil {
 		return nil, err
 	}
@@ -393,7 +391,7 @@ func (s *Sampler) scans(ctx context.Context, o RoundOptions) error {
 		if err := s.recordScan(o.Scans); err != nil {
 			return err
 		}
-		if !o.Adapt || s.spans != nil && !s.spans.outlook.PooledSteps {
+		if !o.Adapt || s.spans != nil {
 			continue
 		}
 		if err := t.observeScales(); err != nil {

@@ -34,7 +34,6 @@ type shardState struct {
 	Seed, Scan     uint64
 	StepsBefore    int
 	Adapts         bool
-	EarlierSteps   bool      // see [adapting]
 	Betas, Factors []float64 // [K]
 	Sizes          tempering.StepSizesState
 	Reference      models.Gaussian // empty unless it moves
@@ -83,7 +82,7 @@ func newShardLadders(whole *Trainer, shard int) *shardLadders {
 func stateOfLadders(t *Trainer, first, end int, adapts bool) shardState {
 	sp, a, walkers := t.cfg.Spec, &t.adapting, t.ensemble.Snapshot()
 	st := shardState{Seed: sp.Seed, Scan: t.scan, StepsBefore: t.cfg.StepsBefore, Adapts: adapts, Betas: t.betas(), Factors: a.factors,
-		EarlierSteps: a.earlierSteps, Window: t.ensemble.Window(), Clock: walkers.Scans[first]}
+		Window: t.ensemble.Window(), Clock: walkers.Scans[first]}
 	if a.sizes != nil {
 		st.Sizes = a.sizes.Snapshot()
 	}
@@ -143,9 +142,11 @@ func (l *shardLadders) restore(epoch uint64, st *shardState) error {
 	if err := t.rewind(); err != nil {
 		return err
 	}
-	t.scan, t.perm, t.adapting.earlierSteps = st.Scan, st.Perm, st.EarlierSteps
-	if err := l.restoreSizes(st.Sizes); err != nil {
-		return err
+	t.scan, t.perm = st.Scan, st.Perm
+	if sizes := t.adapting.sizes; sizes != nil {
+		if err := sizes.Restore(st.Sizes); err != nil {
+			return err
+		}
 	}
 	if err := t.ensemble.SetWindow(st.Window); err != nil {
 		return err
@@ -167,13 +168,6 @@ func (l *shardLadders) restore(epoch uint64, st *shardState) error {
 	l.epoch, l.adapts = epoch, st.Adapts
 	l.compared = diagnostics.NewStatistics(sp.Seed, sp.comparedDim())
 	return nil
-}
-
-func (l *shardLadders) restoreSizes(sizes tempering.StepSizesState) error {
-	if l.t.adapting.sizes == nil {
-		return nil
-	}
-	return l.t.adapting.sizes.Restore(sizes)
 }
 
 // load copies the arrays of a state to the device.
@@ -203,11 +197,6 @@ func (l *shardLadders) upload() error {
 // run makes the scans of a span, and returns their records. Ladders that are behind, since another process has made their last scans,
 // first repeat these.
 func (l *shardLadders) run(s span) (records []scanRecord, err error) {
-	if s.Sizes != nil {
-		if err := l.restoreSizes(*s.Sizes); err != nil {
-			return nil, err
-		}
-	}
 	if err := l.upload(); err != nil {
 		return nil, err
 	}

@@ -11,7 +11,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file makes the rounds of a sampler with several shards. Swaps stay within a shard, so each shard makes a span of scans by itself, here
@@ -29,8 +28,6 @@ const (
 type span struct {
 	From  uint64   // the number of the first one since the start
 	Wants []wanted // for each scan
-	// Sizes replaces the step sizes of the shard, see [ladder.Outlook.PooledSteps]; else nil.
-	Sizes *tempering.StepSizesState
 }
 
 func (s span) end() uint64 { return s.From + uint64(len(s.Wants)) }
@@ -67,7 +64,7 @@ func (s *Sampler) beginSpans(o RoundOptions, outlook *ladder.Outlook) error {
 	p := &spans{outlook: outlook, epoch: rand.Uint64() | 1} // no result depends on it
 	for i, place := range s.t.group.places {
 		own := newShardLadders(s.t, i)
-		st := stateOfLadders(s.t, place.Ladders[0], place.Ladders[1], o.Adapt && !outlook.PooledSteps)
+		st := stateOfLadders(s.t, place.Ladders[0], place.Ladders[1], o.Adapt)
 		if err := own.restore(p.epoch, &st); err != nil {
 			return err
 		}
@@ -126,12 +123,9 @@ func (s *Sampler) nextSpan(last int) span {
 	if outlook.SpanTime > 0 {
 		duration = outlook.SpanTime
 	}
-	switch {
-	case open.adapts && outlook.PooledSteps && t.adapting.sizes != nil:
-		limit, next.Sizes = 1, new(t.adapting.sizes.Snapshot())
-	case s.scanTime == 0:
+	if s.scanTime == 0 {
 		limit = 1
-	default:
+	} else {
 		limit = min(limit, max(1, int(duration/s.scanTime)))
 	}
 	const statisticBytes, coordinateBytes = 8, 4
@@ -240,16 +234,16 @@ func (s *Sampler) runShards(next span, states bool) ([][]scanRecord, error) {
 func (p *spans) run(i int, next span, states bool) (records []scanRecord, err error) {
 	shard := &p.shards[i]
 	due := next.end()-shard.t.scan >= minScansBetweenStates && runclock.Since(shard.updated) >= minTimeBetweenStates
-	states = states || due || next.Sizes != nil // pooled step sizes could not be repeated
+	states = states || due
 	work := func(ask func([]byte) ([]byte, error), verify bool) error {
 		if ask != nil && verify && len(records) < len(next.Wants) {
-			first := span{From: next.From + uint64(len(records)), Wants: next.Wants[len(records):][:1], Sizes: next.Sizes}
+			first := span{From: next.From + uint64(len(records)), Wants: next.Wants[len(records):][:1]}
 			own, err := shard.verify(i, first, ask)
 			if records = append(records, own...); err != nil {
 				return err
 			}
 		}
-		rest := span{From: next.From + uint64(len(records)), Wants: next.Wants[len(records):], Sizes: next.Sizes}
+		rest := span{From: next.From + uint64(len(records)), Wants: next.Wants[len(records):]}
 		var made []scanRecord
 		var err error
 		if ask == nil || shard.t.scan == rest.end() {

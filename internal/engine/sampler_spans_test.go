@@ -121,15 +121,13 @@ func TestSpansChangeNothing(t *testing.T) {
 				}
 				return text
 			}
-			for _, pooled := range []bool{false, true} {
-				want := result(ladder.Outlook{SpanTime: 1, PooledSteps: pooled})
-				for _, loseAt := range []int{-1, 2, 8} {
-					h := newSpanHelpers(t, b, cfg, theta)
-					h.loseAt = loseAt
-					everyThird := func(scan int, _ uint64) bool { return scan%3 == 0 }
-					if got := result(ladder.Outlook{Borrow: h.borrow, SpanTime: time.Hour, MayEnd: everyThird, PooledSteps: pooled}); got != want {
-						t.Errorf("pooled %v, a loss at message %d:\n%s\nwant\n%s", pooled, loseAt, got, want)
-					}
+			want := result(ladder.Outlook{SpanTime: 1})
+			for _, loseAt := range []int{-1, 2, 8} {
+				h := newSpanHelpers(t, b, cfg, theta)
+				h.loseAt = loseAt
+				everyThird := func(scan int, _ uint64) bool { return scan%3 == 0 }
+				if got := result(ladder.Outlook{Borrow: h.borrow, SpanTime: time.Hour, MayEnd: everyThird}); got != want {
+					t.Errorf("a loss at message %d:\n%s\nwant\n%s", loseAt, got, want)
 				}
 			}
 		})

@@ -84,9 +84,7 @@ type TrainerConfig struct {
 	// the lead shard calls it, and only if the optimizer keeps an average.
 	Finish   func(average []float32) error
 	LastStep int
-
-	earlierSteps bool // see [SamplerConfig.UnboundedSteps]
-	driven       bool // the chains belong to a training elsewhere, and have its precision although they have no batch
+	driven   bool // the chains belong to a training elsewhere, and have its precision although they have no batch
 }
 
 // Trainer trains one group: it calls the shards, decides the swaps between two calls, moves columns into and out of the replay buffer, and

@@ -6,6 +6,7 @@ import (
 	"encoding/gob"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/posterior"
@@ -38,12 +39,16 @@ func (c *Checkpoint) carrySamples(o SampleOptions, dim int) (err error) {
 	if err != nil || meta.Seed != o.Seed || meta.Chains != o.Tempering.Chains || meta.Dim != dim {
 		return nil // newLadderSaver reports that it belongs to another sampling
 	}
-	if stored.Measuring && stored.Scans%o.Gap == 0 { // a state lacks the draw of its own scan
-		stored.X = append(stored.X, rows[len(rows)-meta.Chains*dim:]...)
-	}
-	carried := ladderState{Identity: carriedIdentity, X: stored.X, Carried: stored.Carried + stored.Scans, Shards: max(1, stored.Shards), OwnSteps: true}
-	c.states[c.used], err = carried.encode()
+	c.states[c.used], err = stored.keepSamples(meta, rows, o.Gap).encode()
 	return err
+}
+
+// keepSamples returns a state that has only the samples, which are gap scans apart. meta and rows are the results of [chainsOf].
+func (s ladderState) keepSamples(meta cuts.Meta, rows []float32, gap int) ladderState {
+	if s.Measuring && s.Scans%gap == 0 { // a state lacks the draw of its own scan
+		s.X = append(s.X, rows[len(rows)-meta.Chains*meta.Dim:]...)
+	}
+	return ladderState{Identity: carriedIdentity, X: s.X, Carried: s.Carried + s.Scans, Shards: max(1, s.Shards), OwnSteps: true}
 }
 
 // chainsOf returns the description of the cut in a state of [engine.Sampler.Save], and its chains [rungs·chains·dim].
@@ -80,23 +85,40 @@ func (t *temperer) takeCarried() {
 func (t *temperer) noteCarried(r *tempering.Round) {
 	if scans := t.saver.stored.Carried; scans > 0 {
 		r.AddCheck(tempering.Advice{Code: "earlier_version", Level: "note",
-			Problem: fmt.Sprintf("the first samples are from %d scans of an earlier version with another reference, and the verdict and log Z from the later scans", scans),
+			Problem: fmt.Sprintf("the first samples are from %d scans of an earlier version with other ladders, and the verdict and log Z from the later scans", scans),
 			Remedy:  "nothing, if the model is still the same; otherwise sample again without resuming"})
 	}
 }
 
-// useEarlierSteps replaces the sampler if the job's checkpoint is of a version with other step sizes for a narrow reference, since the
-// identity of a state covers the first scan.
-func (t *temperer) useEarlierSteps(ctx context.Context) error {
-	if stored, ok := readLadderState(jobOf(ctx).Checkpoint.peek()); !ok || stored.OwnSteps || t.continued != nil {
+// convertIdentity gives a state today's identity if it is of the same sampling under the earlier rules for step sizes. These show in the
+// identity, since that covers the first scan.
+func (t *temperer) convertIdentity(ctx context.Context, stored *ladderState, identity string) error {
+	if stored.OwnSteps || stored.Identity == identity || t.continued != nil {
 		return nil
 	}
-	t.cfg.UnboundedSteps = true
-	return t.replaceSampler(ctx, t.cfg.Start, nil)
+	digest, err := t.sampler.EarlierDigest(ctx, t.theta)
+	if err == nil && stored.Identity == t.identify(digest) {
+		stored.Identity = identity
+	}
+	return err
 }
 
-// pooledSteps reports whether the stored state is one of a version that adapted the step sizes of all shards together.
-func (l *ladderSaver) pooledSteps() bool { return l.stored.Sampler != nil && !l.stored.OwnSteps }
+// carryIfAdaptedOtherwise reduces a state with the earlier rules for step sizes to its samples, if its rounds had to be repeated and today's
+// rules have led to other ladders.
+func (t *temperer) carryIfAdaptedOtherwise() error {
+	stored := &t.saver.stored
+	isSame := func(a, b *tempering.Round) bool {
+		return slices.Equal(a.Betas, b.Betas) && slices.Equal(a.StepSizes, b.StepSizes)
+	}
+	if stored.OwnSteps || !stored.Measuring || slices.EqualFunc(stored.Rounds, t.out.Rounds, isSame) {
+		return nil
+	}
+	meta, rows, err := chainsOf(stored.Sampler)
+	if err == nil {
+		*stored = stored.keepSamples(meta, rows, t.gapAt(stored.Scans, meta.Chains))
+	}
+	return err
+}
 
 // asStored returns the options with which the next sampling of a job continues. Up to commit 296dadf4 an energy in float32 of more than 256
 // coordinates was sampled on the device by default, and its checkpoint continues there.

@@ -211,37 +211,6 @@ func TestAnEarlierCheckpointKeepsItsShards(t *testing.T) {
 	}
 }
 
-// Earlier versions did not bound the steps of hot rungs by a narrow reference. Their checkpoints continue so.
-func TestAnEarlierCheckpointKeepsItsStepSizes(t *testing.T) {
-	b, energy := testBackend(t, backend.Go), analytic(t, "harmonic", 2, nil)
-	options := SampleOptions{Samples: 1, Gap: 1, Seed: 1, ReferenceStd: 0.05, Tempering: tempering.Config{Rungs: 3, Chains: 4}, Sampler: samplers.Config{Kind: "mala", Steps: 1}}
-	if err := options.complete(energy); err != nil {
-		t.Fatal(err)
-	}
-	temper := func(c *Checkpoint, scans int, earlier bool) []float32 {
-		t.Helper()
-		cfg := options.ladder(energy)
-		cfg.UnboundedSteps = earlier
-		got, err := Temper(WithJob(t.Context(), Job{Checkpoint: c}), b, cfg, nil, TemperOptions{AdaptScans: 2, Scans: scans, Samples: 4 * scans})
-		if err != nil {
-			t.Fatal(err)
-		}
-		return got.X
-	}
-	c := &Checkpoint{Store: func([]byte) {}}
-	temper(c, 3, true)
-	state, _ := readLadderState(c.states[0])
-	state.OwnSteps = false
-	earlier := bytes.NewBufferString(ladderMagic)
-	if err := gob.NewEncoder(earlier).Encode(state); err != nil {
-		t.Fatal(err)
-	}
-	resumed := temper(&Checkpoint{Store: c.Store, states: [][]byte{earlier.Bytes()}}, 6, false)
-	if !slices.Equal(resumed, temper(nil, 6, true)) || slices.Equal(resumed, temper(nil, 6, false)) {
-		t.Error("the samples are not those of the earlier step sizes")
-	}
-}
-
 func FuzzCheckpoint(f *testing.F) {
 	var valid bytes.Buffer
 	if err := (&Checkpoint{states: [][]byte{[]byte("state"), nil}}).archive(&valid); err != nil {

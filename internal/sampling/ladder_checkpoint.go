@@ -32,7 +32,7 @@ type ladderState struct {
 	Start         engine.Adapted       // of the configuration, which changes with the rungs
 	Elsewhere     *tempering.Elsewhere // what the comparison has found after so many Scans; nil before its end
 	Continued     bool                 // see [Continued]
-	OwnSteps      bool                 // each shard adapts its own step sizes, see [ladder.Outlook.PooledSteps]
+	OwnSteps      bool                 // its step sizes follow today's rules, see earlier.go
 	Pilot         int                  // the [posterior.PilotVersion] with which it began
 	Carried       int                  // measured scans of other ladders, whose draws begin X; see [Checkpoint.carrySamples]
 }
@@ -77,9 +77,9 @@ type ladderSaver struct {
 	saved     time.Time
 }
 
-// newLadderSaver reads the state that the job has for a sampler, which must just have started.
-func newLadderSaver(ctx context.Context, s *engine.Sampler, cfg engine.SamplerConfig, o TemperOptions) (*ladderSaver, error) {
-	c := jobOf(ctx).Checkpoint
+// newLadderSaver reads the state that the job has for the sampler, which must just have started.
+func (t *temperer) newLadderSaver(ctx context.Context) (*ladderSaver, error) {
+	c, s, cfg, o := jobOf(ctx).Checkpoint, t.sampler, t.cfg, t.TemperOptions
 	data, write := c.nextCounted()
 	if write == nil {
 		return &ladderSaver{}, nil
@@ -88,18 +88,29 @@ func newLadderSaver(ctx context.Context, s *engine.Sampler, cfg engine.SamplerCo
 	if err != nil {
 		return &ladderSaver{}, unlessDiverged(err)
 	}
-	l := &ladderSaver{checkpoint: c, write: write, saved: time.Now(), identity: fmt.Sprint(digest, o.AdaptScans, o.Settle, o.Tune), continued: o.continued != nil}
+	l := &ladderSaver{checkpoint: c, write: write, saved: time.Now(), identity: o.identify(digest), continued: o.continued != nil}
 	l.fixed = !o.slices && !LearnsScales(cfg.Spec.Sampler) && newSiteRefit(cfg) == nil
 	if data == nil {
 		return l, nil
 	}
-	switch stored, ok := readLadderState(data); {
+	stored, ok := readLadderState(data)
+	if ok {
+		if err := t.convertIdentity(ctx, &stored, l.identity); err != nil {
+			return nil, err
+		}
+	}
+	switch {
 	case ok && (stored.Identity == l.identity || stored.Identity == carriedIdentity):
 		l.stored = stored
 	case c.Optional == nil:
 		return nil, fmt.Errorf("%w: the checkpoint is of another model, seed, kernel, ladder, burn-in or backend, or only one of the runs has replicas", posterior.ErrCheckpoint)
 	}
 	return l, nil
+}
+
+// identify returns the identity of the states of a sampler that had a digest after its start.
+func (o TemperOptions) identify(digest string) string {
+	return fmt.Sprint(digest, o.AdaptScans, o.Settle, o.Tune)
 }
 
 // unlessDiverged drops the error that chains are not finite. They cannot be saved, and the verdict reports them.
@@ -112,14 +123,11 @@ func unlessDiverged(err error) error {
 
 // resume opens the job's checkpoint, and loads what adapting has reached. If that has changed the rungs, it replaces the sampler.
 func (t *temperer) resume(ctx context.Context) error {
-	if err := t.useEarlierSteps(ctx); err != nil {
-		return err
-	}
-	saver, err := newLadderSaver(ctx, t.sampler, t.cfg, t.TemperOptions)
+	saver, err := t.newLadderSaver(ctx)
 	if err != nil {
 		return err
 	}
-	t.saver, t.pooledSteps = saver, saver.pooledSteps()
+	t.saver = saver
 	from, cfg := saver.stored, &t.cfg
 	if !saver.fixed || from.Sampler == nil || t.Tune && from.Rungs == 0 {
 		return nil
@@ -173,7 +181,7 @@ func (l *ladderSaver) due() bool { return time.Since(l.saved) > l.checkpoint.int
 
 func (l *ladderSaver) snapshot(s *engine.Sampler, cfg engine.SamplerConfig, state ladderState) (err error) {
 	state.Identity, state.Shards, state.Rungs, state.Start = l.identity, max(1, cfg.Shards), cfg.Spec.Rungs, cfg.Start
-	state.OwnSteps, state.Continued = !l.pooledSteps(), l.continued
+	state.OwnSteps, state.Continued = true, l.continued
 	state.Pilot, state.Carried = cmp.Or(l.stored.Pilot, posterior.PilotVersion), l.stored.Carried
 	if !state.Measuring {
 		state.X = l.stored.X

@@ -155,8 +155,6 @@ type temperer struct {
 	sampler *engine.Sampler
 	// borrow places the spans of the sampler's shards on the replicas of the job. It is nil without replicas.
 	borrow ladder.Borrow
-	// pooledSteps is that of [ladder.Outlook], for a checkpoint of an earlier version.
-	pooledSteps bool
 	// saver writes and reads the checkpoints.
 	saver *ladderSaver
 	// refit fits a reference of discrete states. It is nil for other references.
@@ -221,7 +219,7 @@ func (t *temperer) replaceSampler(ctx context.Context, from engine.Adapted, stat
 // outlook returns that of a round whose scans nobody looks at.
 func (t *temperer) outlook() *ladder.Outlook {
 	const spansInLimit = 8
-	o := &ladder.Outlook{Borrow: t.borrow, Compare: comparer(t.borrow), PooledSteps: t.pooledSteps, SpanTime: min(ladder.SpanTime, t.saver.checkpoint.interval())}
+	o := &ladder.Outlook{Borrow: t.borrow, Compare: comparer(t.borrow), SpanTime: min(ladder.SpanTime, t.saver.checkpoint.interval())}
 	if t.Stop.Time > 0 {
 		o.SpanTime = max(1, min(o.SpanTime, t.Stop.Time/spansInLimit))
 	}
@@ -275,6 +273,9 @@ func (t *temperer) addRound(r *tempering.Round) {
 // measure lets the chains settle, or resumes them, and then makes the measured round and keeps its samples.
 func (t *temperer) measure(ctx context.Context) (r *tempering.Round, err error) {
 	s, out, ladders := t.sampler, t.out, t.cfg.Spec.Chains
+	if err := t.carryIfAdaptedOtherwise(); err != nil {
+		return nil, err
+	}
 	t.takeCarried()
 	if from := t.saver.stored; from.Measuring {
 		out.Ended, out.X = from.Ended, from.X[:min(len(from.X), t.Samples*s.Dim())]

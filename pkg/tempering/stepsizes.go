@@ -113,6 +113,13 @@ func (s *StepSizes) Fall(proposals int) (fell bool) {
 	return fell
 }
 
+// Scale multiplies the factors by positive ratios, [K], as far as their bounds allow.
+func (s *StepSizes) Scale(ratios []float64) {
+	for i, ratio := range ratios {
+		s.state.Log[i] = min(max(s.state.Log[i]+math.Log(ratio), -maxHalvings*math.Ln2), maxDoublings*math.Ln2)
+	}
+}
+
 // Factors multiply the rungs' own step sizes, [K].
 func (s *StepSizes) Factors() []float64 {
 	out := make([]float64, len(s.state.Log))

@@ -36,7 +36,7 @@ type Meta struct {
 
 	// BoundedSteps says that the reference bounds the step sizes of hot rungs even below that of the target, in the units of
 	// the mass. It is only set where this changes a step size, so that other cuts keep their digests. If such a cut lacks it, it is of an
-	// earlier version, and its run continues with the earlier rules for step sizes.
+	// earlier version, and its factors of the step sizes are converted when it is read.
 	BoundedSteps bool `json:"bounded_steps,omitempty"`
 
 	// Space is the space of discrete states, which are stored as one byte for each site. It is zero for real numbers, and in cuts of

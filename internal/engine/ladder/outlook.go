@@ -19,9 +19,6 @@ type Outlook struct {
 	Borrow Borrow
 	// Compare is [diagnostics.Compared] in another process, while the driver does the rest of a long round's results; it may be nil.
 	Compare func(names []string, series [][][]float64) (rhat, ess map[string]float64, err error)
-	// PooledSteps adapts the step sizes of all shards together after every scan, as versions up to commit 49120396 did. Otherwise each
-	// shard adapts its own during a round, and their geometric means begin the next.
-	PooledSteps bool
 	// OnlyRHat says that the caller needs nothing of the round's results but Scans and RHat.
 	OnlyRHat bool
 
