@@ -107,8 +107,8 @@ const (
 	GainStdErrKey = "gain_std_err"
 )
 
-// CheckConvergedKey is 0 in the check of a plain energy whose ladders had too few restarts to find all of its mass, and else 1. Runs whose
-// first check lacks it are of an earlier version.
+// CheckConvergedKey is 0 in the check of a plain energy whose ladders had too few restarts to find all of its mass, and else 1. The checks
+// of other models and of earlier versions lack it.
 const CheckConvergedKey = "check_converged"
 
 // Keys of log Z in the records of a training.

@@ -102,6 +102,9 @@ func keptStepOf(cfg *experiment.Config, records []runlog.Record) *int {
 // loadFinalWeights gives the run a learner in this process with the weights that all results are about: those with the best likelihood, or
 // else the last ones.
 func (r *run) loadFinalWeights() error {
+	if stored, err := r.folder.stepsIn(bestFolder); err == nil { // Otherwise reading the weights reports the fault.
+		r.loop.AdoptStoredBest(stored)
+	}
 	best, likelihood := r.loop.Best()
 	hadCheck := r.trainer.Step() >= min(r.parts.Steps, r.parts.Config.Evaluate.Every)
 	if r.parts.Config.Train.Patience > 0 && !r.loop.Judged() && hadCheck {

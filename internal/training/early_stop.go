@@ -45,9 +45,7 @@ type earlyStop struct {
 	start       check // the first one
 	onNoise     bool  // the rungs are noise levels
 	byLoss      bool  // the checks have [evaluate.LossKey], which stands for the NLL
-
-	countsRefusals bool // all checks have [evaluate.CheckConvergedKey], so that a run of an earlier version keeps its length
-	refusals       int  // checks in a row whose weights were not kept
+	refusals    int   // checks of a plain energy in a row whose weights were not kept
 
 	second secondPhase
 }
@@ -117,16 +115,19 @@ func (p *earlyStop) see(rec runlog.Record) (better bool) {
 		if overfitsAtOnce := !p.found && rec.Step >= p.every && gain < -minHarm && gap > -gain/2; overfitsAtOnce && p.onMixture {
 			p.seeLatest(check{nll: nll + gain}, shown+gain) // The mixture stands for the first weights, which were not measured.
 		}
-		converged, isKnown := rec.Number(evaluate.CheckConvergedKey)
-		p.countsRefusals = isKnown && (p.countsRefusals || !p.found)
-		now := check{rec.Step, nll, stdErr, gap, sampleGap, batches, p.countsRefusals && converged == 0}
+		now := check{step: rec.Step, nll: nll, stdErr: stdErr, gap: gap, sampleGap: sampleGap, batches: batches}
+		converged, isPlain := rec.Number(evaluate.CheckConvergedKey)
+		if isPlain {
+			now.isUnconverged, now.ofOutliers = converged == 0, measureOutliers(batches)
+		}
 		p.second.readGap(rec)
 		if ends, isSecond := rec.Number(evaluate.EndsPhaseKey); isSecond && p.found {
 			return p.seeSecondPhase(now, shown, ends == 1)
 		}
-		better = p.seeLatest(now, shown)
-		if p.refusals++; better {
+		if better = p.seeLatest(now, shown); better {
 			p.refusals, p.second.toBeat = 0, now
+		} else if isPlain {
+			p.refusals++
 		}
 		if p.second.isWanted { // A plateau may be the prior's.
 			p.without = 0
@@ -185,7 +186,7 @@ func (p *earlyStop) over() bool {
 // half of the patience.
 func (p *earlyStop) isRefusing() bool {
 	const minRefusals = 3
-	return p.countsRefusals && p.refusals >= max(minRefusals, p.patience/2)
+	return p.refusals >= max(minRefusals, p.patience/2)
 }
 
 // skipsCheck reports whether a training that makes all steps leaves out the check of a step: once its patience is used up, the steps since

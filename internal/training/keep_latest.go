@@ -15,6 +15,7 @@ type check struct {
 	gap, sampleGap float64   // see [evaluate.ValidationGapKey]
 	batches        []float64 // see [evaluate.ValidationBatchesKey]; nil in records of earlier versions
 	isUnconverged  bool      // see [evaluate.CheckConvergedKey]
+	ofOutliers     float64   // the part of the gap that the median batch lacks
 }
 
 // lossByChance returns by how many nats the choice of the validation rows may make a check worse than the reference: twice the standard
@@ -53,20 +54,16 @@ const harmlessGap = 1
 
 // hasHiddenWells reports whether a network overfits, and new chains do not reach its rows. It has then dug wells around these which log Z
 // lacks, so that its likelihood would seem to rise for ever.
-func (p *earlyStop) hasHiddenWells(c check) bool {
-	gap := c.gap
-	if p.countsRefusals { // Earlier versions decided by the mean, and their runs keep the same weights when they resume.
-		gap = min(gap, c.findMedianGap())
-	}
-	return gap > harmlessGap && c.sampleGap > harmlessGap
+func (c check) hasHiddenWells() bool {
+	return c.gap-c.ofOutliers > harmlessGap && c.sampleGap > harmlessGap
 }
 
-// findMedianGap returns the gap of the median batch of the validation rows, in nats. One gross outlier can raise the mean by hundreds.
-func (c check) findMedianGap() float64 {
-	if len(c.batches) == 0 {
-		return c.gap
+// measureOutliers returns by how many nats the mean of the validation rows exceeds their median batch. One gross outlier can add hundreds.
+func measureOutliers(batches []float64) float64 {
+	if len(batches) == 0 {
+		return 0
 	}
-	return c.gap + stats.Median(c.batches)
+	return max(0, -stats.Median(batches))
 }
 
 // seeLatest reports whether the weights of a check are kept: unless they overfit. A short ladder may miss a mode, and its likelihood is
@@ -88,7 +85,7 @@ func (p *earlyStop) seeLatest(now check, shown float64) (kept bool) {
 		p.start = now
 	}
 	switch {
-	case p.found && p.hasHiddenWells(now), p.onMixture && now.nll-p.start.nll > max(minHarm, 2*now.stdErr):
+	case p.found && now.hasHiddenWells(), p.onMixture && now.nll-p.start.nll > max(minHarm, 2*now.stdErr):
 		p.without++
 		return false
 	case !p.found || isGain:

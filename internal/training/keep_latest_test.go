@@ -86,7 +86,7 @@ func TestUnconvergedChecksDoNotChooseAndRefusalsEndARun(t *testing.T) {
 		{"a plateau ends a run", level, 0, 1, 7, 7},
 		{"not if the checks are unconverged", level, 0, 0, 8, 8},
 		{"three refusals end a run", worse, 0.5, 1, 1, 4},
-		{"a run of an earlier version keeps its length", worse, 0.5, isEarlier, 1, 8},
+		{"not those of an earlier version", worse, 0.5, isEarlier, 1, 6},
 	} {
 		var cfg experiment.Config
 		cfg.Train.Patience, cfg.Train.KeepLatest, cfg.Evaluate.CheckScans = 7, true, 10
@@ -96,7 +96,7 @@ func TestUnconvergedChecksDoNotChooseAndRefusalsEndARun(t *testing.T) {
 			rec.Set(evaluate.NLLInDoubtKey, tc.nlls[step])
 			rec.Set("log_z_std_err", 0.02)
 			rec.Set(evaluate.ValidationGapKey, tc.widening*float64(step))
-			if tc.converged != isEarlier || step > 0 { // An earlier run is resumed after its first check.
+			if tc.converged != isEarlier || step > 3 { // An earlier run is resumed after two refusals.
 				rec.Set(evaluate.CheckConvergedKey, max(tc.converged, -tc.converged))
 			}
 			early.see(rec)
@@ -118,12 +118,18 @@ func TestAValidationOutlierIsNoSignOfHiddenWells(t *testing.T) {
 	}{
 		{"only the outlier has a gap", 0.1, false, true},
 		{"the other rows have one too", 3, false, false},
-		{"a run of an earlier version keeps its choice", 0.1, true, false},
+		{"a check of an earlier version keeps its choice", 0.1, true, false},
 	} {
-		early := earlyStop{countsRefusals: !tc.isEarlier}
+		early := earlyStop{patience: 7, keepsLatest: true}
 		early.seeLatest(check{nll: ofOutlier + 20, gap: ofOutlier, batches: withOutlier}, 0)
-		now := check{step: 1, nll: ofOutlier - 4, gap: ofOutlier + tc.ofOthers, sampleGap: 2.5, batches: withOutlier}
-		if kept := early.seeLatest(now, now.nll); kept != tc.kept {
+		rec := runlog.Record{Step: 1, Values: []runlog.Value{{Key: evaluate.ValidationBatchesKey, List: withOutlier}}}
+		rec.Set(evaluate.NLLKey, ofOutlier-4)
+		rec.Set(evaluate.ValidationGapKey, ofOutlier+tc.ofOthers)
+		rec.Set(evaluate.SampleGapKey, 2.5)
+		if !tc.isEarlier {
+			rec.Set(evaluate.CheckConvergedKey, 1)
+		}
+		if kept := early.see(rec); kept != tc.kept {
 			t.Errorf("%s: kept is %t, want %t", tc.name, kept, tc.kept)
 		}
 	}
@@ -146,6 +152,27 @@ func TestDivergedWeightsAreNotKeptAfterChecksInDoubt(t *testing.T) {
 	for i, nll := range []float64{9, 14.3, 67.5, 155.5} {
 		if kept := early.seeLatest(check{step: 500 * (i + 1), nll: nll, stdErr: 0.07, isUnconverged: true}, nll); kept != (i == 0) {
 			t.Errorf("an NLL of %g after one of 9: kept is %t", nll, kept)
+		}
+	}
+}
+
+func TestAnEarlierRunDeliversWeightsThatItHasStored(t *testing.T) {
+	for _, tc := range []struct {
+		name               string
+		firstWithKey, want int
+	}{{"the key came with a resume", 1, 1}, {"a run of today does not hide lost weights", 0, 2}} {
+		l := Loop{Config: &experiment.Config{}, early: earlyStop{found: true, step: 2}}
+		for step := range 4 {
+			rec := runlog.Record{Step: step}
+			rec.Set(evaluate.NLLKey, 5)
+			if step >= tc.firstWithKey {
+				rec.Set(evaluate.CheckConvergedKey, 1)
+			}
+			l.Before = append(l.Before, rec)
+		}
+		l.AdoptStoredBest([]int{0, 1})
+		if step, _ := l.Best(); step != tc.want {
+			t.Errorf("%s: step %d, want %d", tc.name, step, tc.want)
 		}
 	}
 }

@@ -46,7 +46,7 @@ func (p *earlyStop) seeSecondPhase(now check, shown float64, endsPhase bool) (ke
 		loss += max(0, widened-harmlessGap)
 	}
 	isWorse := loss > max(math.Hypot(now.stdErr, before.stdErr), minChange)
-	if isWorse && widened > loss/2 || p.hasHiddenWells(now) {
+	if isWorse && widened > loss/2 || now.hasHiddenWells() {
 		p.refusals++
 		return false
 	}
