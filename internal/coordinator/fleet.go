@@ -57,7 +57,6 @@ type Fleet struct {
 	last         *keptCut  // the cut from which all replicas start again after a loss; nil before the first
 	taken        *takenCut // a cut that is being written and becomes the last one; nil if there is none
 	marks        []int     // steps since the last cut after which ResetPairs was called
-	stops        []int     // see StopAt
 	cadence      cadence
 	toldStop     time.Duration // the longest stop for a cut of which the user was warned
 	toldInterval time.Duration // the same for the time between cuts
@@ -165,9 +164,6 @@ func (f *Fleet) TrainStep() (engine.Report, error) {
 // of [Fleet.KeepThetaAt].
 func (f *Fleet) Settled() bool { return len(f.queue) == 0 }
 
-// StopAt makes the replicas stop at these steps too, so that the Fleet is settled there. It replaces the steps of an earlier call.
-func (f *Fleet) StopAt(steps []int) { f.stops = slices.Clone(steps) }
-
 // BeginCooldown lets the replicas continue in a new generation with an optimizer.cooldown, whose last step ends the training. every and passes
 // replace those of [Config]. The Fleet must be settled, at or before the first step of span.
 func (f *Fleet) BeginCooldown(span, every []int, passes func(step int) bool) error {
@@ -200,7 +196,7 @@ func (f *Fleet) advance() error {
 	if err := f.secure(); err != nil {
 		return err
 	}
-	marks := slices.Concat(f.marks, f.stops, f.thetas.stops(f.at))
+	marks := slices.Concat(f.marks, f.thetas.stops(f.at))
 	if f.at < f.given {
 		marks = append(marks, f.given)
 	}

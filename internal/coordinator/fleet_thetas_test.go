@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"reflect"
 	"slices"
 	"testing"
@@ -45,7 +46,7 @@ func TestReplicasKeepThetaWithoutStopping(t *testing.T) {
 			t.Fatal(err)
 		}
 		if stop {
-			f.StopAt(wanted)
+			f.KeepThetaAt(wanted, math.MaxInt) // as for a large model
 		} else {
 			f.KeepThetaAt(wanted, len(first))
 		}

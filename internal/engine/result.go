@@ -1,8 +1,6 @@
 package engine
 
 import (
-	"slices"
-
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/internal/engine/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -117,9 +115,4 @@ func NewShard(b *backend.Backend, spec Spec) (*Shard, error) {
 		return nil, err
 	}
 	return &Shard{g}, nil
-}
-
-// SetRows sets β and the step size of every row, [rows], for a shard with one rung and `exchange: label`.
-func (s *Shard) SetRows(betas, stepSizes []float32) {
-	s.shards[0].SetRows(slices.Clone(betas), slices.Clone(stepSizes))
 }

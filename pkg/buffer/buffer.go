@@ -197,15 +197,6 @@ func (b *Buffer) checkPlan(plan Plan, restarted []bool) error {
 	return err
 }
 
-// ages returns, for every slot, the scans since its column last started from the reference.
-func (b *Buffer) ages() []uint64 {
-	out := make([]uint64, len(b.state.Start))
-	for slot, start := range b.state.Start {
-		out[slot] = b.state.Next - start
-	}
-	return out
-}
-
 // Snapshot returns a copy of the state.
 func (b *Buffer) Snapshot() State {
 	s := b.state

@@ -551,3 +551,12 @@ func BenchmarkPlan(b *testing.B) {
 		scan++
 	}
 }
+
+// ages returns, for every slot, the scans since its column last started from the reference.
+func (b *Buffer) ages() []uint64 {
+	out := make([]uint64, len(b.state.Start))
+	for slot, start := range b.state.Start {
+		out[slot] = b.state.Next - start
+	}
+	return out
+}

@@ -88,9 +88,6 @@ type Paper struct {
 	Panel    string  // draws only one panel, by its name or a unique part of it; "" for all
 }
 
-// Panels returns the names of the panels that can be drawn alone.
-func (f *Figure) Panels() []string { return slices.Clone(f.panels) }
-
 // On returns the figure with a layout for a document: with the width of a column and the size of the surrounding text. Images have 300 dots
 // per inch.
 func (f *Figure) On(p Paper) (*Figure, error) {

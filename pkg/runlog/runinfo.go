@@ -151,19 +151,6 @@ func (r *RunInfo) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// setExtra sets an extra field.
-func (r *RunInfo) setExtra(key string, value any) error {
-	data, err := encode(value)
-	if err != nil {
-		return fmt.Errorf("runlog: %s: %s: %w", RunInfoFile, key, err)
-	}
-	if r.Extra == nil {
-		r.Extra = map[string]json.RawMessage{}
-	}
-	r.Extra[key] = data
-	return nil
-}
-
 // WriteRunInfo writes run.json into a run's folder atomically: readers see the old file or the new one.
 func WriteRunInfo(dir string, r RunInfo) error {
 	data, err := encode(r)

@@ -2,6 +2,7 @@ package runlog
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"flag"
 	"io/fs"
@@ -302,9 +303,7 @@ func TestRunInfoSurvivesWritingAndReading(t *testing.T) {
 		Backend: "xla:cpu", Fingerprint: "avx512, 2 threads", Replicas: 1, Steps: 40, StepsWanted: 100, Seconds: 1.5,
 		Started: time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC),
 	}
-	if err := want.setExtra("nll", map[string]float64{"value": 0.3}); err != nil {
-		t.Fatal(err)
-	}
+	want.Extra = map[string]json.RawMessage{"nll": []byte(`{"value":0.3}`)}
 	if err := WriteRunInfo(dir, want); err != nil {
 		t.Fatal(err)
 	}
@@ -328,13 +327,7 @@ func TestRunInfoSurvivesWritingAndReading(t *testing.T) {
 
 func TestRunInfoReportsFaults(t *testing.T) {
 	dir := t.TempDir()
-	var r RunInfo
-	if err := r.setExtra("nll", math.NaN()); err == nil || !strings.Contains(err.Error(), "nll") {
-		t.Error(err)
-	}
-	if err := r.setExtra("seed", 1); err != nil {
-		t.Fatal(err)
-	}
+	r := RunInfo{Extra: map[string]json.RawMessage{"seed": []byte("1")}}
 	if err := WriteRunInfo(dir, r); err == nil || !strings.Contains(err.Error(), `"seed"`) {
 		t.Error(err)
 	}

@@ -34,7 +34,8 @@ type Config struct {
 	NoiseStd *float64 `yaml:"noise_std,omitempty"`
 	// ClipValue limits every element of ∇E to ±ClipValue (langevin; it changes the stationary distribution).
 	ClipValue *float64 `yaml:"clip_value,omitempty"`
-	// Integrator says how a step follows the drift (langevin, flow): one of Integrators.
+	// Integrator says how a step follows the drift (langevin, flow): one of integrators.Names. Langevin dynamics and flows
+	// with mode sde support only those of integrators.SDENames.
 	Integrator string `yaml:"integrator,omitempty"`
 	// Clamp keeps every coordinate in [lo, hi] (langevin; it changes the stationary distribution). Empty: no clamp.
 	Clamp []float64 `yaml:"clamp,flow,omitempty"`
@@ -88,9 +89,6 @@ type Config struct {
 
 	Test *bool `yaml:"test,omitempty"` // dmala: whether proposals pass a Metropolis test
 }
-
-// Integrators lists the values of Config.Integrator. Langevin dynamics and flows with mode sde support only those of integrators.SDENames.
-var Integrators = integrators.Names()
 
 // metrics lists the values of Config.Metric.
 func metrics() []string { return []string{"quadratic"} }

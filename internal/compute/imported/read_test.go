@@ -177,15 +177,6 @@ func FuzzReadStableHLO(f *testing.F) {
 	})
 }
 
-func TestPerceptronsAreKnown(t *testing.T) {
-	for name, want := range map[string]bool{"python/MLP.onnx": true, "jax/MLP.mlir": true, "python/CNN.onnx": false, "python/JEM.onnx": false, "python/SDPA.onnx": false,
-		"python/EncoderOld.onnx": false, "python/RBF.onnx": false, "python/Fourier.onnx": false, "python/Quad.onnx": false, "jax/Conv.mlir": false, "jax/Attention.mlir": false, "jax/MLP.safetensors": false} {
-		if perceptron(content(t, name)) != want {
-			t.Errorf("%s: want %v", name, want)
-		}
-	}
-}
-
 func TestWeightsAreReadWhateverTheLengthOfTheirHeader(t *testing.T) {
 	const header = `{"w":{"dtype":"F32","shape":[1],"data_offsets":[0,4]}}`
 	for _, length := range []int{'<', '{', 0x0280, 0x0480, 0x0580, 0x8b1f} { // the first bytes of other formats

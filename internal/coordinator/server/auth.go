@@ -215,7 +215,6 @@ func (c *call) checkOwner(e ledger.Experiment) error {
 const (
 	credentialMark = "kr."
 	credentialLife = 24 * time.Hour // renewed with every answer, and by replica.Pool during work; it ends earlier if the token is revoked
-	credentialName = "api.Credential"
 )
 
 // process is the process of a replica, from its credential.
