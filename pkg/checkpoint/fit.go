@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
@@ -139,10 +140,4 @@ func mismatch(n models.Network, tensors []Tensor) error {
 }
 
 // some joins the first of many texts, and adds the number of the others.
-func some(texts []string, sep string) string {
-	const shown = 5
-	if len(texts) <= shown {
-		return strings.Join(texts, sep)
-	}
-	return fmt.Sprintf("%s and %d more", strings.Join(texts[:shown], sep), len(texts)-shown)
-}
+func some(texts []string, sep string) string { return usertext.Abridge(texts, sep, 5) }

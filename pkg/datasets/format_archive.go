@@ -5,6 +5,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 )
 
 // archive holds the named arrays of a file: an npz archive, a safetensors file, or tensors that PyTorch saved.
@@ -145,11 +147,8 @@ func (f *archive) labelsFor(labels, data string) error {
 
 // listed is a short list of names for a message.
 func listed(names []string) string {
-	switch {
-	case len(names) == 0:
+	if len(names) == 0 {
 		return "no arrays"
-	case len(names) > 8:
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:8], ", "), len(names)-8)
 	}
-	return strings.Join(names, ", ")
+	return usertext.Abridge(names, ", ", 8)
 }

@@ -18,24 +18,11 @@ func LeapfrogStep(force func(x *Node) *Node, x, p, f, eps, mass *Node) (nextX, n
 	p = Add(p, Mul(half, f))
 	velocity := p
 	if mass != nil {
-		velocity = Div(p, acrossRows(mass, p))
+		velocity = Div(p, ExpandLeftToRank(mass, p.Rank()))
 	}
 	nextX = Add(x, Mul(eps, velocity))
 	nextF = force(nextX)
 	return nextX, Add(p, Mul(half, nextF)), nextF
-}
-
-// acrossRows reshapes a vector [dim] so that it broadcasts along the last axis of x. A scalar is not changed.
-func acrossRows(m, x *Node) *Node {
-	if m.Rank() != 1 {
-		return m
-	}
-	dims := make([]int, x.Rank())
-	for axis := range dims {
-		dims[axis] = 1
-	}
-	dims[x.Rank()-1] = m.Shape().Dimensions[0]
-	return Reshape(m, dims...)
 }
 
 // ClipForce limits every component of a force to [−bound, bound], as TorchEBM's samplers do with 1e6 ("safe" steps). Where the limit is

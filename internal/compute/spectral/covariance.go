@@ -15,6 +15,7 @@ import (
 
 	. "github.com/gomlx/gomlx/core/graph"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
@@ -93,9 +94,9 @@ func (c *Covariance) States(coefficients *Node) *Node {
 // Combine builds the sum of the axes times their coefficients, [batch, dim] both: the states without the mean.
 func (c *Covariance) Combine(coefficients *Node) *Node {
 	if c.Rows > 1 {
-		coefficients = swapSides(times(coefficients, transposed(c.Left, c.Rows), c.Rows), c.Columns, c.Rows)
+		coefficients = swapSides(times(coefficients, dense.Transposed(c.Left, c.Rows), c.Rows), c.Columns, c.Rows)
 	}
-	return times(coefficients, transposed(c.Right, c.Columns), c.Columns)
+	return times(coefficients, dense.Transposed(c.Right, c.Columns), c.Columns)
 }
 
 // Deviations builds the standard deviation along each axis, as a constant [1, dim] in the graph and with the type of like.
@@ -129,16 +130,4 @@ func times(x *Node, matrix []float64, n int) *Node {
 // swapSides transposes the matrix that each row of x [batch, rows·columns] is.
 func swapSides(x *Node, rows, columns int) *Node {
 	return Reshape(Transpose(Reshape(x, -1, rows, columns), 1, 2), x.Shape().Dimensions...)
-}
-
-// transposed returns the transpose of a matrix with the given number of columns.
-func transposed(matrix []float64, columns int) []float64 {
-	rows := len(matrix) / columns
-	out := make([]float64, len(matrix))
-	for i := range rows {
-		for j, v := range matrix[i*columns : (i+1)*columns] {
-			out[j*rows+i] = v
-		}
-	}
-	return out
 }

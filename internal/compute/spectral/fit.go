@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/floats"
 	"gonum.org/v1/gonum/mat"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 )
 
@@ -50,7 +51,7 @@ func Fit(n int, shape Shape, read func(out []float64, i int)) (*Covariance, erro
 	eachRow(func(x []float64) {
 		right.add(x)
 		if shape.Rows > 1 {
-			left.add(transposed(x, shape.Columns))
+			left.add(dense.Transposed(x, shape.Columns))
 		}
 	})
 	var err error
@@ -135,5 +136,5 @@ func (s *scatter) eigen() (values, axes []float64, err error) {
 	}
 	var vectors mat.Dense
 	decomposition.VectorsTo(&vectors)
-	return decomposition.Values(nil), transposed(vectors.RawMatrix().Data, s.n), nil
+	return decomposition.Values(nil), dense.Transposed(vectors.RawMatrix().Data, s.n), nil
 }

@@ -261,9 +261,13 @@ func (s *Server) Lead(ctx context.Context) error {
 		if err = s.ensureToken(leading); err == nil {
 			var tasks sync.WaitGroup
 			working, stop := context.WithCancel(leading)
-			tasks.Go(func() { s.collectData(working) })
+			tasks.Go(func() {
+				repeat(working, s.log, "data that no experiment needs", dataEvery, func(ctx context.Context) error { return s.dropData(ctx, s.now()) })
+			})
 			tasks.Go(func() { s.backUp(working) })
-			tasks.Go(func() { s.expire(working) })
+			tasks.Go(func() {
+				repeat(working, s.log, "experiments that ended long ago", expireEvery, func(ctx context.Context) error { return s.dropEnded(ctx, s.now()) })
+			})
 			tasks.Go(func() { newNotifier(s.notices, s.node, s.log).lead(working) })
 			err = s.work.Lead(leading)
 			stop()

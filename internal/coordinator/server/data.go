@@ -114,20 +114,6 @@ const (
 	dataEvery = time.Minute
 )
 
-// collectData deletes data that no experiment needs while this coordinator leads, until ctx ends.
-func (s *Server) collectData(ctx context.Context) {
-	for {
-		if err := s.dropData(ctx, s.now()); err != nil && ctx.Err() == nil {
-			s.log.Warn("data that no experiment needs", "error", err)
-		}
-		select {
-		case <-time.After(dataEvery):
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
 // dropData deletes data that were not needed for long enough.
 func (s *Server) dropData(ctx context.Context, now time.Time) error {
 	life := dataLife

@@ -31,20 +31,6 @@ func (s *Server) expiry(e *ledger.Experiment) (at time.Time, expires bool) {
 	return ended.Add(keep), true
 }
 
-// expire deletes experiments that ended long ago while this coordinator leads, until ctx ends.
-func (s *Server) expire(ctx context.Context) {
-	for {
-		if err := s.dropEnded(ctx, s.now()); err != nil && ctx.Err() == nil {
-			s.log.Warn("experiments that ended long ago", "error", err)
-		}
-		select {
-		case <-time.After(expireEvery):
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
 // dropEnded announces coming deletions, and deletes experiments that were announced early enough. Their data files are deleted a day later,
 // unless another experiment needs them.
 func (s *Server) dropEnded(ctx context.Context, now time.Time) error {

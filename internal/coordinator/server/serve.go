@@ -281,7 +281,7 @@ func (w work) Lead(ctx context.Context) error {
 	tidied := make(chan struct{})
 	go func() {
 		defer close(tidied)
-		w.drivers.tidy(ctx)
+		repeat(ctx, w.drivers.log, "tidy up", tidyEvery, w.drivers.forget)
 	}()
 	defer func() { <-tidied }()
 	return w.Scheduler.Lead(ctx)

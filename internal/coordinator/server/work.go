@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"maps"
 	"sync"
 	"time"
@@ -54,14 +55,14 @@ func (d *drivers) start(lead context.Context, exp ledger.Experiment) Driver {
 // tidyEvery is the time between two searches for remains of deleted experiments.
 const tidyEvery = time.Minute
 
-// tidy removes remains of deleted experiments while this coordinator leads, until ctx ends.
-func (d *drivers) tidy(ctx context.Context) {
+// repeat does a chore at once and then after each pause, until ctx ends. It logs a failure as a warning about what.
+func repeat(ctx context.Context, log *slog.Logger, what string, pause time.Duration, chore func(context.Context) error) {
 	for {
-		if err := d.forget(ctx); err != nil && ctx.Err() == nil {
-			d.log.Warn("tidy up", "error", err)
+		if err := chore(ctx); err != nil && ctx.Err() == nil {
+			log.Warn(what, "error", err)
 		}
 		select {
-		case <-time.After(tidyEvery):
+		case <-time.After(pause):
 		case <-ctx.Done():
 			return
 		}

@@ -29,7 +29,9 @@ func (s Spec) Indexed(b *backend.Backend) bool {
 }
 
 // Indices returns the values of the sites of some rows, [len(rows)·sites]; it needs [Spec.Indexed].
-func (c *Chains) Indices(rows []int32) []uint8 { return c.take(c.indexed.live, rows) }
+func (c *Chains) Indices(rows []int32) []uint8 {
+	return rng.Rows(c.indexed.live, c.spec.Space.Sites, rows)
+}
 
 // FreeTables drops the couplings as sweeps look them up, which the next scan makes again.
 func (c *Chains) FreeTables() {
@@ -46,15 +48,6 @@ func (c *Chains) TakeTables(from *Chains) {
 	}
 	c.indexed.sweeps, from.indexed.sweeps = from.indexed.sweeps, c.indexed.sweeps
 	c.sweeps, c.sweepsOf, from.sweeps = &c.indexed.sweeps, c.version(), nil
-}
-
-func (c *Chains) take(from []uint8, rows []int32) []uint8 {
-	sites := c.spec.Space.Sites
-	out := make([]uint8, 0, len(rows)*sites)
-	for _, row := range rows {
-		out = append(out, from[int(row)*sites:][:sites]...)
-	}
-	return out
 }
 
 // compact returns the indices of one-hot rows. Unlike [states.Space.Compact] it accepts rows of zeros, which fill unused places.
@@ -121,8 +114,8 @@ func (c *Chains) beginIndexed(scan uint64, d Draw) {
 		x.live = c.swapped(d)
 	}
 	if c.spec.Pool > 0 {
-		x.pool = c.take(append(x.pool, x.live...), d.Source)
-		x.live = c.take(x.pool, d.Slots)
+		x.pool = rng.Rows(append(x.pool, x.live...), c.spec.Space.Sites, d.Source)
+		x.live = rng.Rows(x.pool, c.spec.Space.Sites, d.Slots)
 	}
 	for row := range c.spec.rows() {
 		switch {

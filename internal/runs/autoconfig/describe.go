@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/support/usertext"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 )
 
@@ -115,13 +116,7 @@ func (c *Choice) hint() string {
 }
 
 // abridged lists the first few names.
-func abridged(names []string) string {
-	const shown = 12
-	if len(names) > shown {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:shown], ", "), len(names)-shown)
-	}
-	return strings.Join(names, ", ")
-}
+func abridged(names []string) string { return usertext.Abridge(names, ", ", 12) }
 
 // printable replaces the characters that would end a comment, or that a terminal could take for a command.
 func printable(text string) string {

@@ -1,6 +1,7 @@
 package usertext
 
 import (
+	"fmt"
 	"strings"
 	"unicode"
 )
@@ -13,4 +14,12 @@ func OneLine(text string) string {
 		}
 		return r
 	}, text)
+}
+
+// Abridge joins the first few of some texts, and says how many others there are: "a, b and 3 more".
+func Abridge(texts []string, separator string, shown int) string {
+	if len(texts) <= shown {
+		return strings.Join(texts, separator)
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(texts[:shown], separator), len(texts)-shown)
 }
