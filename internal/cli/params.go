@@ -194,7 +194,7 @@ func writeWeightsInUse(ctx context.Context, dir, out string) (err error) {
 	if err != nil {
 		return err
 	}
-	return errors.Join(model.WriteSeenRows(m, out), m.WriteParams(filepath.Join(out, runs.ParamsFile)), m.WriteWhole(filepath.Join(out, "model.safetensors")))
+	return errors.Join(model.WriteSeenRows(m, out), m.WriteParams(filepath.Join(out, runs.ParamsFile)), m.WriteWhole(filepath.Join(out, runlog.ModelFile)))
 }
 
 func newExportCommand() *cobra.Command {

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // This file finds the record of the rows that some weights have learnt from. It has a hash of each row, so it lies beside the weights of a
@@ -23,7 +24,7 @@ const (
 
 // ReadSeenRows returns the record beside a file of weights; nil unless that is a file of a run which has one.
 func ReadSeenRows(weights string) ([]byte, error) {
-	if name := filepath.Base(weights); name != runWeights && name != "model.safetensors" {
+	if name := filepath.Base(weights); name != runWeights && name != runlog.ModelFile {
 		return nil, nil
 	}
 	record, err := os.ReadFile(filepath.Join(filepath.Dir(weights), SeenRowsFile))

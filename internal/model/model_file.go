@@ -39,7 +39,7 @@ func MarkCheckpoint(file *ModelFile, digest string) { file.checkpoint = digest }
 // WarnIfStale returns a warning if a file with weights is that of a run which has been continued since it was written; else nil.
 func WarnIfStale(path string) []string {
 	info, err := runlog.ReadRunInfo(filepath.Dir(path))
-	if err != nil || !info.Finished.IsZero() || !slices.Contains([]string{"params.safetensors", "model.safetensors"}, filepath.Base(path)) {
+	if err != nil || !info.Finished.IsZero() || !slices.Contains([]string{runlog.ParamsFile, runlog.ModelFile}, filepath.Base(path)) {
 		return nil
 	}
 	if _, metadata, err := checkpoint.ReadWeights(path); err != nil || metadata[checkpointKey] == info.Digest {

@@ -15,12 +15,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/replica/launch"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // Names of the files in a run's folder. Other packages have the names of the files that they write.
 const (
 	paramsFile     = ParamsFile
-	modelFile      = "model.safetensors"
+	modelFile      = runlog.ModelFile
 	samplesFile    = "samples.npz"
 	evaluationFile = EvaluationFile
 	cutsFolder     = model.CutsFolder

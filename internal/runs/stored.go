@@ -28,7 +28,7 @@ const (
 	// EvaluationFile is the evaluation in a run's folder.
 	EvaluationFile = "evaluation.json"
 	// ParamsFile has the weights that it was measured on, with the constants of their model.
-	ParamsFile = "params.safetensors"
+	ParamsFile = runlog.ParamsFile
 	// CheckpointFile has the state of an evaluation that is under way.
 	CheckpointFile = "evaluation.checkpoint"
 	// OutdatedFile marks that evaluation as one of another model, and has the reason as a line of text.

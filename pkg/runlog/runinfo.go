@@ -14,6 +14,12 @@ import (
 // RunInfoFile is the name of the file in a run's folder that describes the run and how it ended.
 const RunInfoFile = "run.json"
 
+// The files of weights in a run's folder.
+const (
+	ParamsFile = "params.safetensors" // the parameters as tensors, and the constants in the metadata
+	ModelFile  = "model.safetensors"  // the parameters and the constants, all as tensors
+)
+
 // RunInfo is the content of run.json.
 type RunInfo struct {
 	Name    string   `json:"name"`

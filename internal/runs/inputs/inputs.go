@@ -30,7 +30,7 @@ import (
 )
 
 // ofRun has patterns for the entries of a run's folder that no command could make again. Samples, figures and reports are not among them.
-var ofRun = []string{model.ExperimentFile, model.CutsFolder, runlog.RunInfoFile, runlog.MetricsFile, "evaluation.json", "model.safetensors", "params.safetensors",
+var ofRun = []string{model.ExperimentFile, model.CutsFolder, runlog.RunInfoFile, runlog.MetricsFile, "evaluation.json", runlog.ModelFile, runlog.ParamsFile,
 	experiment.SeenRowsFile, "network.json", "frame.json", "notes.json", "best", "trajectory", "frames", "results", keptData, "*-" + strings.Repeat("[0-9a-f]", 16) + ".*"}
 
 // keptData is the folder of a run that has copies of its data.

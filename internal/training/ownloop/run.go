@@ -23,7 +23,7 @@ func (c *Chains) WriteConstants(dir string) error {
 	if err != nil {
 		return err
 	}
-	if err := file.WriteWhole(filepath.Join(dir, "model.safetensors")); err != nil {
+	if err := file.WriteWhole(filepath.Join(dir, runlog.ModelFile)); err != nil {
 		return err
 	}
 	return writeExperiment(c.model.Config, dir)
