@@ -7,18 +7,18 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 )
 
-// maxThetaBytes limits the parameters that one Run keeps, since they wait in the memory of the lead and of the coordinator.
+// maxThetaBytes limits the copies of the parameters during one command [replica.Run], since they wait in the memory of the lead and of the coordinator.
 const maxThetaBytes = 8 << 20
 
 // passedThetas has the parameters of steps at which the replicas did not stop, see [Fleet.KeepThetaAt].
 type passedThetas struct {
-	wanted []int             // steps, in order
-	params int               // length of each, which limits their number in a Run
-	kept   map[int][]float32 // of the last Run, by step
+	wanted []int             // the steps whose parameters the caller will ask for, in order
+	params int               // the number of parameters
+	kept   map[int][]float32 // the copies from the last command, by step
 }
 
-// KeepThetaAt lets [Fleet.Theta] answer at some steps, in order, even if the Fleet is not settled there. params is the number of parameters.
-// The replicas keep a copy and go on; those of a large model stop. It replaces the steps of an earlier call.
+// KeepThetaAt lets [Fleet.Theta] answer at some steps, in order, even if the replicas have trained beyond them. params is the number of
+// parameters. The replicas keep a copy and go on; those of a large model stop. It replaces the steps of an earlier call.
 func (f *Fleet) KeepThetaAt(steps []int, params int) {
 	f.thetas.wanted, f.thetas.params = slices.Clone(steps), max(1, params)
 }
@@ -29,7 +29,7 @@ func (p *passedThetas) after(step int) []int {
 	return p.wanted[first:]
 }
 
-// stops returns the wanted steps that a Run from a step cannot pass.
+// stops returns the wanted steps after from at which the replicas must stop, since copies of their parameters would exceed maxThetaBytes.
 func (p *passedThetas) stops(from int) []int {
 	later := p.after(from)
 	if len(later) == 0 {
@@ -38,14 +38,15 @@ func (p *passedThetas) stops(from int) []int {
 	return later[min(len(later), maxThetaBytes/4/p.params):]
 }
 
-// between returns the wanted steps after from and before to. At its last step a Run is settled, and an averaging round may still follow.
+// between returns the wanted steps after from and before to. Step to needs no copy, since the replicas stop there, and an averaging round
+// may still change its parameters.
 func (p *passedThetas) between(from, to int) []int {
 	later := p.after(from)
 	n, _ := slices.BinarySearch(later, to)
 	return later[:n]
 }
 
-// fetchThetas gets the parameters that the lead of group 0 has kept at some steps of the last Run, which had the given answers.
+// fetchThetas gets the parameters that the lead of group 0 has kept at some steps of the last command, which had the given answers.
 func (f *Fleet) fetchThetas(steps []int, groups []replica.GroupAnswer) error {
 	p := &f.thetas
 	p.kept = map[int][]float32{}

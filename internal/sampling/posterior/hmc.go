@@ -10,10 +10,10 @@ import (
 )
 
 const (
-	wantedAccept = 0.8         // of trajectories that stay inside
+	wantedAccept = 0.8         // of trajectories that stay within the support
 	wantedInside = 0.7         // share of trajectories
 	fullPath     = math.Pi / 2 // after which a normal distribution has forgotten the start, in its standard deviations
-	// For places that are much narrower than the metric, a move has one of some levels, each with steps finerBy times as small as the last.
+	// For regions that are much narrower than the metric, a move draws one of some levels, each of which divides the step size by finerBy.
 	levels, finerBy = 4, 3
 	longestPath     = 48 // leapfrog steps of a patient kernel
 	// divergentError is the rise of the Hamiltonian from which a trajectory has diverged, as in Stan and NumPyro.
@@ -29,18 +29,18 @@ type kernel struct {
 	metric     triangle
 	step, path float64
 	maxSteps   int
-	stretch    []float64 // of the step, for each component of q that gives the metric
-	ladders    int       // chains that share the kernel on a leg
-	learns     bool      // stretch adapts with every move
-	// patient makes up for finer steps by more of them, and takes them more often where V is above logZ: the reference is too thin there, so
-	// its metric is probably wrong, and swaps do not help.
+	stretch    []float64 // the factor of the step size for each component of q that gives the metric
+	ladders    int       // the number of chains that use this kernel: one for each ladder
+	learns     bool      // stretch adapts after every move
+	// patient keeps the length of a trajectory with a reduced step size by more leapfrog steps. It also reduces the step size more often where
+	// V is above logZ: the reference has too little mass there, so its metric is probably wrong, and swaps do not help.
 	patient bool
 	logZ    float64
 
 	// proposal is nil for HMC. Otherwise the kernel needs no gradients, and has only β, q and a step: see [target.moveByValues].
 	proposal *mixture
 
-	moves, stayed, accepted float64 // of usual steps, since the last tune
+	moves, stayed, accepted float64 // trajectories with the full step size since the last tune: all, those within the support, and their acceptance
 }
 
 // chain is a state with a kernel, and what its last move did.
@@ -89,7 +89,7 @@ func (k *kernel) levelShares(v float64) []float64 {
 	return shares[:]
 }
 
-// trajectory is a move on its way.
+// trajectory is a move that is being integrated.
 type trajectory struct {
 	*chain
 	q               *mixture // the view of this goroutine
