@@ -13,6 +13,9 @@ import (
 // This file has annealed importance sampling (Neal 2001) for the gaps of a row that no proposal fits. Independent chains begin at draws of the
 // guide, and make a step of HMC on each rung of the linear path to the energy. Unlike a ladder they begin in every mode of the mixture, and
 // their weights measure the likelihood of the known cells.
+//
+// The annealer of package weighing does not suit this: every row has other gaps and another mixture, for which its graph would be compiled
+// again, and its draws share their component in groups, of which a row has too few.
 
 const (
 	// pilotChains choose among firstRungs and four times as many, and fix the number of chains.
@@ -28,13 +31,14 @@ func (d *gapDensity) anneal(ctx context.Context, ess float64) (*weighted, error)
 		margin                = 1.5        // A small sample overrates its ESS.
 	)
 	for rungs := firstRungs; ; rungs *= 4 {
-		pilot, err := d.runChains(ctx, pilotChains, rungs)
+		stepSizes := make([]float64, rungs)
+		pilot, err := d.runChains(ctx, pilotChains, stepSizes, true)
 		if err != nil {
 			return nil, err
 		}
 		switch share := pilot.ess / pilotChains; {
 		case share >= enoughShare || rungs == maxRungs && share >= minShare:
-			return d.runChains(ctx, int(margin*ess/share), rungs)
+			return d.runChains(ctx, int(margin*ess/share), stepSizes, false)
 		case rungs == maxRungs:
 			return pilot, nil
 		}
@@ -63,8 +67,9 @@ func (d *gapDensity) locate(ctx context.Context, points []float64, isEnd bool) (
 	return s, err
 }
 
-// runChains returns n chains after so many rungs, with their weights.
-func (d *gapDensity) runChains(ctx context.Context, n, rungs int) (*weighted, error) {
+// runChains returns n chains with their weights, after a rung for each step size. A pilot adapts and writes these instead, so its weights are
+// not exact.
+func (d *gapDensity) runChains(ctx context.Context, n int, stepSizes []float64, isPilot bool) (*weighted, error) {
 	const firstStep, targetAccept, adaptation = 0.4, 0.7, 0.5
 	points, _ := d.guide.Draw(d.stream, n)
 	now, err := d.locate(ctx, points, true)
@@ -72,13 +77,17 @@ func (d *gapDensity) runChains(ctx context.Context, n, rungs int) (*weighted, er
 		return nil, err
 	}
 	_, factor := d.given.Component(floats.MaxIdx(d.given.LogWeights))
-	gaps := len(d.gaps)
+	gaps, rungs := len(d.gaps), len(stepSizes)
 	moves := leapfrog{gapDensity: d, step: firstStep, whiten: dense.NewFactor(factor, gaps, gaps), colour: dense.NewFactor(dense.Transposed(factor, gaps), gaps, gaps)}
 	energies := make([]float64, n) // of the paths
 	for rung := 1; rung <= rungs; rung++ {
 		for i := range energies {
 			energies[i] += (now.logGuide[i] - now.logTarget[i]) / float64(rungs)
 		}
+		if isPilot {
+			stepSizes[rung-1] = moves.step
+		}
+		moves.step = stepSizes[rung-1]
 		accepted, err := moves.move(ctx, now, float64(rung)/float64(rungs))
 		if err != nil {
 			return nil, err
