@@ -105,7 +105,8 @@ func (d diagonal) logDet() *Node       { return ReduceSum(Log(d.g), -1) }
 // lower is a lower triangular L, element by element: L[i][j] is [rows], j ≤ i.
 type lower [][]*Node
 
-// cholesky factors G [rows, dim, dim], unrolled. A G that is not positive definite gives NaN.
+// cholesky factors G [rows, dim, dim], unrolled, which in a few dimensions is faster than derivatives.Cholesky with its inverses. A G that
+// is not positive definite gives NaN.
 func cholesky(g *Node) lower {
 	dims := g.Shape().Dimensions
 	if len(dims) != 3 || dims[1] != dims[2] {
