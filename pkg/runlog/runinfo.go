@@ -14,6 +14,12 @@ import (
 // RunInfoFile is the name of the file in a run's folder that describes the run and how it ended.
 const RunInfoFile = "run.json"
 
+// The files of weights in a run's folder.
+const (
+	ParamsFile = "params.safetensors" // the parameters as tensors, and the constants in the metadata
+	ModelFile  = "model.safetensors"  // the parameters and the constants, all as tensors
+)
+
 // RunInfo is the content of run.json.
 type RunInfo struct {
 	Name    string   `json:"name"`
@@ -148,19 +154,6 @@ func (r *RunInfo) UnmarshalJSON(data []byte) error {
 	if len(all) > 0 {
 		r.Extra = all
 	}
-	return nil
-}
-
-// setExtra sets an extra field.
-func (r *RunInfo) setExtra(key string, value any) error {
-	data, err := encode(value)
-	if err != nil {
-		return fmt.Errorf("runlog: %s: %s: %w", RunInfoFile, key, err)
-	}
-	if r.Extra == nil {
-		r.Extra = map[string]json.RawMessage{}
-	}
-	r.Extra[key] = data
 	return nil
 }
 
