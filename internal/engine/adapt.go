@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -33,7 +32,7 @@ type adapting struct {
 	factors []float64            // [K], the starting values of sizes
 	scales  *learningScales      // nil if steps use none
 
-	reference models.Gaussian // in use on a linear path
+	reference models.Gaussian // in use on a linear path of real states; for a mixture, its [Spec.Spread]
 	fitted    moments         // of the target chains since the last refit
 	points    uint64          // adaptation points so far
 	refitAt   uint64          // adaptation point of the next refit of a variational reference
@@ -75,12 +74,12 @@ func (t *Trainer) newAdapting() error {
 	a.refitAt = firstRefit
 	a.scales = t.startScales()
 	t.setScales()
-	if sp.Reference != nil {
-		a.reference = *sp.Reference
+	if first := sp.Gaussian(); first != nil && sp.Reference != nil {
+		a.reference = *first
 		if q := t.cfg.Start.Reference; q != nil && sp.Variational {
 			a.reference = *q
 		}
-		if m := t.logMass(); math.IsInf(m, -1) && sp.Domain != nil {
+		if m := sp.logMass(t.reference()); math.IsInf(m, -1) && sp.Domain != nil {
 			return fmt.Errorf("engine: model.bounds hold nothing of the reference, want bounds around the data")
 		} else if math.IsInf(m, -1) {
 			return fmt.Errorf("engine: sampler.box: [%g, %g] holds nothing of the reference, want a box around the data", sp.Sampler.Box[0], sp.Sampler.Box[1])
@@ -118,8 +117,7 @@ func (t *Trainer) Adapted() Adapted {
 		return Adapted{Betas: past.betas(), RungSteps: past.steps(t.step)}
 	}
 	a := Adapted{Betas: t.adapting.ladder.Betas(), Factors: t.factors()}
-	if t.cfg.Spec.Reference != nil {
-		q := t.adapting.reference
+	if q := t.adapting.reference; q.Mean != nil {
 		a.Reference = &q
 	}
 	if t.adapting.scales != nil {
@@ -142,22 +140,6 @@ func (t *Trainer) Ladder() *tempering.Ladder { return t.adapting.ladder }
 // StepSizes returns the step sizes of the rungs in the next scans, [K].
 func (t *Trainer) StepSizes() []float64 { return t.rungStepSizes(t.epsAt(t.step, 0)) }
 
-// logMass returns the logarithm of the reference's mass inside the sampler's box or the domain: log Z at β = 0.
-func (t *Trainer) logMass() float64 { return t.cfg.Spec.logMass(t.adapting.reference) }
-
-func (s Spec) logMass(q models.Gaussian) float64 {
-	if s.Restricted != nil { // It is normalised there.
-		return 0
-	}
-	if box, walled := s.Sampler.Bounds(); walled {
-		return box.LogMass(q)
-	}
-	if s.Domain != nil && s.Reference != nil {
-		return domain.Gaussian{Q: q, On: s.Domain}.LogMass()
-	}
-	return 0
-}
-
 // factors returns the adapted factors of the step sizes, [K].
 func (t *Trainer) factors() []float64 {
 	out := slices.Clone(t.adapting.factors)
@@ -176,16 +158,11 @@ func (t *Trainer) rungStepSizes(eps float64) []float64 {
 }
 
 // referenceStd returns the standard deviations of the reference that bound the step sizes, [dim]; nil if there are none.
-func (t *Trainer) referenceStd() (std []float64) {
-	sp := t.cfg.Spec
-	if sp.Reference != nil {
-		std = t.adapting.reference.Std
+func (t *Trainer) referenceStd() []float64 {
+	if t.cfg.Spec.movesInMixtureUnits() {
+		return slices.Repeat([]float64{1}, t.Dim())
 	}
-	inMixtureUnits := sp.Mixture != nil && (sp.Mixture.Defensive == 0 || sp.Sampler.Mass.FollowsData())
-	if inMixtureUnits || sp.contextMixture() != nil {
-		std = slices.Repeat([]float64{1}, sp.dim())
-	}
-	return std
+	return t.adapting.reference.Std
 }
 
 // adaptSizes applies the noise levels and the adapted factors to step sizes [K], in place.

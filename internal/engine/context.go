@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,8 +35,8 @@ func (s Spec) validateContext() error {
 		return errors.New("a mixture that depends on the context, and no context")
 	case s.Context == 0:
 		return nil
-	case s.Space.Discrete() || s.noisy() != nil || s.Past || s.Variational || s.Mixture != nil:
-		return errors.New("a context: want real states, rungs that are temperatures, and a reference that stays")
+	case s.Space.Discrete() || s.noisy() != nil || s.Past || s.Variational || s.startsFromMixture() && s.contextMixture() == nil:
+		return errors.New("a context: want real states, rungs that are temperatures, and a fixed reference")
 	case s.Weighted || s.WeightedRows || s.Batch > 0 && s.Batch != s.Chains:
 		return fmt.Errorf("a context: batch %d and %d chains, want one ladder for each row of the batch, and no weights", s.Batch, s.Chains)
 	case s.Batch > 0 && !s.FromData && !s.Mix:
@@ -50,7 +49,10 @@ func (s Spec) validateContext() error {
 }
 
 // contextMixture returns the mixture from which the chains of a conditional energy start, and in whose units they move; nil for none.
-func (s Spec) contextMixture() *mdn.Network { return cmp.Or(s.ContextReference, s.ContextBase) }
+func (s Spec) contextMixture() *mdn.Network {
+	q, _ := s.Initial().(*mdn.Network)
+	return q
+}
 
 // rowLadders reports whether the replay buffer has a ladder for each row of the data.
 func (s Spec) rowLadders() bool { return s.Context > 0 && s.pooled() }
@@ -166,14 +168,6 @@ func (t *Trainer) mixtureAt(j int) *mdn.Mixture {
 	return g.mixtures[j]
 }
 
-// logReference returns log q of the reference at a state of ladder j; 0 without a reference.
-func (t *Trainer) logReference(j int, y []float32) float64 {
-	if sp := t.cfg.Spec; sp.ContextReference != nil && sp.Reference != nil {
-		return t.mixtureAt(j).LogDensity(backend.To64(y))
-	}
-	return t.cfg.Spec.logReference(t.adapting.reference, y)
-}
-
 // refillRows is [group.refill] for a buffer with a ladder for each row.
 func (g *group) refillRows(d Draw, draws []explore.Draw) error {
 	if d.Slots == nil {
@@ -225,7 +219,7 @@ func AtContexts(ctx context.Context, b *backend.Backend, compiled *Programs, spe
 		compiled = &Programs{}
 		defer compiled.Close()
 	}
-	c := contextPoints{spec: spec, device: programs.On(b, compiled), weights: thetaTensor(theta), base: programs.NewDistribution("base", spec.base()),
+	c := contextPoints{spec: spec, device: programs.On(b, compiled), weights: thetaTensor(theta), base: programs.NewDistribution("base", spec.Base),
 		y: y, x: x, n: len(x) / width, energy: make([]float64, len(y)/dim)}
 	defer backend.Release(c.weights)
 	defer c.base.Close()

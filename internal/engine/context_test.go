@@ -95,7 +95,7 @@ func conditionalTraining(t *testing.T, layout Layout, rows, limit int, slope, ra
 	}
 	q := &models.Gaussian{Mean: make([]float64, dim), Std: slices.Repeat([]float64{2}, dim)}
 	return TrainerConfig{
-		Spec: Spec{Network: models.Contextual(scaledGaussian{}).(models.Energy), Context: dim, Reference: q, ContextReference: roughMixture(t),
+		Spec: Spec{Network: models.Contextual(scaledGaussian{}).(models.Energy), Context: dim, Reference: roughMixture(t), Spread: q,
 			Rungs: layout.Rungs, Chains: layout.Chains, Pool: slots, Batch: layout.Chains, Mix: true, Seed: 11,
 			Sampler:   samplers.Config{Kind: "mala", Steps: 2, Independent: 1, StepSize: schedules.Constant(0.3)}.WithDefaults(),
 			Optimizer: learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(rate)}},
@@ -196,7 +196,7 @@ func TestEnergiesAtContexts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		spec.Base, spec.ContextBase = &models.Gaussian{}, q
+		spec.Base = q
 		based, _, err := AtContexts(t.Context(), b, nil, spec, []float32{2}, y, x, false)
 		if err != nil {
 			t.Fatal(err)

@@ -47,7 +47,7 @@ func smallPotts(t *testing.T) (TrainerConfig, []float32) {
 		}
 	}
 	return TrainerConfig{
-		Spec: Spec{Network: network, Space: space, SiteReference: &q, Rungs: rungs, Chains: chains, Pool: chains, Batch: batch, WeightedRows: true, Seed: 1,
+		Spec: Spec{Network: network, Space: space, Reference: &q, Rungs: rungs, Chains: chains, Pool: chains, Batch: batch, WeightedRows: true, Seed: 1,
 			Sampler: samplers.Config{Kind: "gibbs", Steps: 2}.WithDefaults(), Loss: losses.Config{L1: 0.01, L2: 0.1},
 			Optimizer: learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0.1), Centre: true, EMA: 0.5}},
 		Tempering: tempering.Config{Rungs: rungs, Chains: chains}.WithDefaults(), Buffer: buffer.Config{Init: "reference"},
@@ -122,7 +122,7 @@ func TestLaddersOfIndicesFindLogZ(t *testing.T) {
 	for name, change := range map[string]func(*SamplerConfig){
 		"states": func(*SamplerConfig) {},
 		"labels": func(c *SamplerConfig) { c.Tempering.Exchange = "label" },
-		"a base": func(c *SamplerConfig) { c.Spec.SiteBase = c.Spec.SiteReference },
+		"a base": func(c *SamplerConfig) { c.Spec.Base = c.Spec.Reference },
 		"shards": func(c *SamplerConfig) {
 			c.layout = Layout{Placement: "rung", Split: 2, Rungs: 3, Chains: 22, Groups: 1}
 		},

@@ -90,7 +90,7 @@ func discreteTraining(t *testing.T, layout Layout, exchange, model string) Train
 		t.Fatal(err)
 	}
 	return TrainerConfig{
-		Spec: Spec{Network: network, Space: space, SiteReference: &q, Rungs: layout.Rungs, Chains: layout.Chains, Pool: layout.Chains, Batch: 8, WeightedRows: true,
+		Spec: Spec{Network: network, Space: space, Reference: &q, Rungs: layout.Rungs, Chains: layout.Chains, Pool: layout.Chains, Batch: 8, WeightedRows: true,
 			Exchange: exchange, Seed: 11, Loss: losses.Config{Kind: "parallel_tempering_cd"}, Sampler: samplers.Config{Kind: "gibbs", Steps: 2}.WithDefaults(),
 			Optimizer: learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0.1)}},
 		Tempering: tempering.Config{Rungs: layout.Rungs, Chains: layout.Chains, Exchange: exchange, AdaptEvery: 3}.WithDefaults(),

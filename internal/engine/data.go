@@ -9,8 +9,6 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
-	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
-	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/internal/energy/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
@@ -26,9 +24,8 @@ import (
 
 // DataConfig has everything that a [DataTrainer] needs except for its backend.
 type DataConfig struct {
-	Network   models.Network   // an Energy or a Field, depending on the loss
-	Base      *models.Gaussian // E = f − log Base; nil for E = f
-	Flat      flat.Base        // in its place, as in [Spec]
+	Network   models.Network // an Energy or a Field, depending on the loss
+	Base      models.Density // E = f − log Base; nil for E = f
 	Loss      losses.Loss
 	Optimizer learn.OptimizerConfig
 	Batch     int
@@ -36,7 +33,6 @@ type DataConfig struct {
 	Whitening      *whiten.Preconditioner
 	Regularisation *regularise.Terms
 	Frame          *whiten.Frame
-	density        models.Density // replaces all other bases, see [DataConfig.WithEnergyOf]
 	// Temperature divides the results of Energies: the energy of the loss has the distribution exp(−E/Temperature). 0 means 1.
 	Temperature float64
 
@@ -45,10 +41,8 @@ type DataConfig struct {
 	Rows func(step int, x []float32, labels []int32)
 	// SomeRows replaces Rows if it is set, as [TrainerConfig.SomePositives] does.
 	SomeRows func(step, from, to int, x []float32, labels []int32) error
-	// Contexts writes the contexts of the batch of a step, [batch·numbers], if Network is a [models.Contextual] one. ContextBase then
-	// replaces Base if it is set, as in [Spec].
-	Contexts    func(step int, into []float32) error
-	ContextBase *mdn.Network
+	// Contexts writes the contexts of the batch of a step, [batch·numbers], if Network is a [models.Contextual] one.
+	Contexts func(step int, into []float32) error
 	// Classes is the number of labels that the field is trained with; 0 trains it without.
 	Classes int
 	// LabelDropout is the share of rows that a step uses without their label.
@@ -82,7 +76,7 @@ type DataConfig struct {
 
 // WithEnergyOf returns the configuration with the network, the base, the whitening and the regularisation that chains have.
 func (c DataConfig) WithEnergyOf(chains Spec) DataConfig {
-	c.Network, c.density = chains.Network, chains.base()
+	c.Network, c.Base = chains.Network, chains.onDomain(chains.Base)
 	c.Whitening, c.Regularisation = chains.Whitening, chains.Regularisation
 	return c
 }
@@ -112,17 +106,8 @@ func NewDataTrainer(b *backend.Backend, cfg DataConfig) (*DataTrainer, error) {
 	}
 	shards := newShardGroup(t.cfg.Layout, cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync)
 	shards.rounded = newAllReduce(shards.sync, cfg.Averaging)
-	c := learn.Config{Network: cfg.Network, Loss: cfg.Loss, Optimizer: cfg.Optimizer, Seed: cfg.Seed,
+	c := learn.Config{Network: cfg.Network, Base: cfg.Base, Loss: cfg.Loss, Optimizer: cfg.Optimizer, Seed: cfg.Seed,
 		Whitening: cfg.Whitening, Regularisation: cfg.Regularisation, Frame: cfg.Frame}
-	if cfg.density != nil {
-		c.Base = cfg.density
-	} else if cfg.ContextBase != nil {
-		c.Base = cfg.ContextBase
-	} else if cfg.Base != nil {
-		c.Base = cfg.Base
-	} else if cfg.Flat != nil {
-		c.Base = cfg.Flat
-	}
 	t.needs = cfg.Loss.Needs(cfg.Batch/len(shards.places), cfg.Network.Dim())
 	switch {
 	case t.needs.Negatives:

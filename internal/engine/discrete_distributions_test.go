@@ -90,7 +90,7 @@ func TestSamplersKeepSmallDistributions(t *testing.T) {
 		for _, kind := range kinds {
 			t.Run(name+", "+kind, func(t *testing.T) {
 				q := models.UniformSites(space)
-				keeps(t, Spec{Network: e, Space: space, SiteReference: &q, Sampler: samplers.Config{Kind: kind, Steps: 4}}, theta)
+				keeps(t, Spec{Network: e, Space: space, Reference: &q, Sampler: samplers.Config{Kind: kind, Steps: 4}}, theta)
 			})
 		}
 	}
@@ -144,7 +144,7 @@ func TestSweepsOnABase(t *testing.T) {
 		}
 		for reference, from := range map[string]*models.Sites{"the base": &q, "uniform": &uniform} {
 			t.Run(name+" from "+reference, func(t *testing.T) {
-				keeps(t, Spec{Network: e, Space: space, SiteBase: &q, SiteReference: from, Sampler: samplers.Config{Kind: "gibbs", Steps: 4}}, theta)
+				keeps(t, Spec{Network: e, Space: space, Base: &q, Reference: from, Sampler: samplers.Config{Kind: "gibbs", Steps: 4}}, theta)
 			})
 		}
 	}

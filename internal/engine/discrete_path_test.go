@@ -65,7 +65,7 @@ func TestLaddersOfDiscreteModels(t *testing.T) {
 				b, kind = must[*backend.Backend](t)(backend.Open(t.Context(), backend.Config{Kind: backend.Go, Threads: 2, Chains: backend.Go}, backend.Options{})), "gibbs"
 			}
 			s := must[*Sampler](t)(NewSampler(b, SamplerConfig{Tempering: cfg, Spec: Spec{Network: tc.energy, Space: tc.energy.Space(),
-				SiteReference: tc.q, Rungs: cfg.Rungs, Chains: cfg.Chains, Sampler: samplers.Config{Kind: kind, Steps: 3}.WithDefaults()}}))
+				Reference: tc.q, Rungs: cfg.Rungs, Chains: cfg.Chains, Sampler: samplers.Config{Kind: kind, Steps: 3}.WithDefaults()}}))
 			t.Cleanup(s.Close)
 			for seed := range tc.seeds {
 				s.reseed(uint64(seed + 1))

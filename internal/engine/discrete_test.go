@@ -98,7 +98,7 @@ func TestTemperedDiscreteStates(t *testing.T) {
 				wider := math.Sqrt(float64(fewer))
 				q := models.UniformSites(tc.energy.Space())
 				cfg := tempering.Config{Rungs: len(tc.betas), Betas: tc.betas, Chains: tc.ladders}.WithDefaults()
-				s := must[*Sampler](t)(NewSampler(b, SamplerConfig{Tempering: cfg, Spec: Spec{Network: tc.energy, Space: tc.energy.Space(), SiteReference: &q,
+				s := must[*Sampler](t)(NewSampler(b, SamplerConfig{Tempering: cfg, Spec: Spec{Network: tc.energy, Space: tc.energy.Space(), Reference: &q,
 					Rungs: cfg.Rungs, Chains: cfg.Chains, Sampler: tc.sampler.WithDefaults(), Seed: 1}}))
 				t.Cleanup(s.Close)
 				if err := s.Start(tc.weights); err != nil {

@@ -87,7 +87,7 @@ func (g *group) exchange(d Draw, live *liveRows) ([]explore.Draw, error) {
 func (g *group) trade(perm []int32, draws []explore.Draw, live *liveRows) error {
 	dim := g.spec.dim()
 	moves := slices.DeleteFunc(g.moves(perm), func(m move) bool { // rung 0 of a linear path is drawn again, unless its states are kept
-		return g.spec.reference() != nil && g.places[m.to].Rungs[0] == 0 && g.slots == nil
+		return g.spec.Reference != nil && g.places[m.to].Rungs[0] == 0 && g.slots == nil
 	})
 	for _, m := range moves {
 		if !g.held[m.from] {

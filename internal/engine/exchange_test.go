@@ -160,7 +160,7 @@ func TestSpecOfTemperingValidate(t *testing.T) {
 		{"labels in a pool", Spec{Rungs: 2, Chains: 2, Pool: 3, Exchange: "label"},
 			[]string{"exchange: label with pool 3 of 2 chains, mix false: use state where a scan moves chains in and out of a pool or mixes fresh starts in"}},
 		{"nothing to move", Spec{Rungs: 2, Chains: 2, Pool: 2, Variational: true},
-			[]string{"variational reference: rungs 2, reference false, want at least 2 rungs and a reference"}},
+			[]string{"variational reference: rungs 2, want at least 2 rungs and a Gaussian reference"}},
 	} {
 		tc.spec.Network = bowl{dim: 1, κ: 1}
 		var lines []string

@@ -87,7 +87,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		return nil, errors.New("engine: group: gradient on all shards: want a loss whose Needs are Weighted")
 	case spec.Past && layout.Placement != "rung":
 		return nil, errors.New("engine: group: rungs with models of their own need placement rung")
-	case spec.Cell != nil && (!spec.explored().Indexed(b) || spec.SiteReference == nil || spec.Rungs < 2 || spec.Batch > 0 || spec.byLabel()):
+	case spec.Cell != nil && (!spec.explored().Indexed(b) || spec.Reference == nil || spec.Rungs < 2 || spec.Batch > 0 || spec.byLabel()):
 		return nil, errors.New("engine: group: a cell needs a fixed pairwise model of categories, Gibbs sweeps on the CPU, and a ladder with a reference that exchanges states")
 	case spec.Pool%layout.Split != 0:
 		return nil, fmt.Errorf("engine: group: a replay buffer of %d columns, want a multiple of split, %d", spec.Pool, layout.Split)
@@ -130,7 +130,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		g.shards = append(g.shards, chains)
 	}
 	if spec.Variational {
-		g.setReference(*spec.Reference)
+		g.setReference(*spec.Gaussian())
 	}
 	return g, nil
 }

@@ -180,7 +180,7 @@ func TestALadderFromARestrictedMixtureFindsLogZ(t *testing.T) {
 		q := &models.NormalMixture{Weights: []float64{0.5, 0.5}, Means: [][]float64{{-1, -1}, {1, 3}}, Factors: [][]float64{{1, 0, 0.3, 1}, {1, 0, 0, 1.5}},
 			Widths: []float64{1}, Shares: []float64{1}}
 		s, err := NewSampler(b, SamplerConfig{
-			Spec: Spec{Network: ripples{3}, Reference: &fallback, Restricted: states.RestrictMixture(q, in, fallback), Domain: states, Rungs: len(betas), Chains: ladders, Seed: 1,
+			Spec: Spec{Network: ripples{3}, Reference: states.RestrictMixture(q, in, fallback), Spread: &fallback, Domain: states, Rungs: len(betas), Chains: ladders, Seed: 1,
 				Sampler: samplers.Config{Kind: "mala", Steps: 4, StepSize: schedules.Constant(0.05), AcceptTarget: new(0.0)}.WithDefaults()},
 			Tempering: tempering.Config{Rungs: len(betas), Chains: ladders, Ladder: "fixed", Betas: betas}.WithDefaults()})
 		if err != nil {

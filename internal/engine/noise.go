@@ -40,8 +40,8 @@ func (s Spec) validateNoise() error {
 		return nil
 	}
 	_, walled := s.Sampler.Bounds()
-	if s.Rungs < 2 || s.Ladder > 0 || s.Reference == nil || s.base() != nil || s.Mixture != nil || s.Variational || s.Past || s.Virtual || s.Weighted || s.byLabel() || s.pooled() || walled || s.scaled() {
-		return errors.New("noise levels as rungs: want at least 2 rungs, a Gaussian reference that stays, exchange of states, and no base, pool, box, learnt scales or weights of negatives")
+	if s.Rungs < 2 || s.Ladder > 0 || !is[*models.Gaussian](s.Reference) || s.Base != nil || s.Variational || s.Past || s.Virtual || s.Weighted || s.byLabel() || s.pooled() || walled || s.scaled() {
+		return errors.New("noise levels as rungs: want at least 2 rungs, a fixed Gaussian reference, exchange of states, and no base, pool, box, learnt scales or weights of negatives")
 	}
 	if s.Objective == nil && s.Batch > 0 {
 		if _, err := s.Loss.Build(); err != nil {

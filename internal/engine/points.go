@@ -172,7 +172,7 @@ func Enumerable(spec Spec) float64 {
 // fewerHidden returns the network if it is an RBM whose hidden layer has fewer states than the visible one; else nil.
 func (s Spec) fewerHidden() *models.RBM {
 	rbm, ok := s.Network.(*models.RBM)
-	if !ok || s.SiteBase != nil || float64(rbm.Hidden()) >= math.Log2(s.Space.Count()) {
+	if !ok || s.Base != nil || float64(rbm.Hidden()) >= math.Log2(s.Space.Count()) {
 		return nil
 	}
 	return rbm
@@ -188,7 +188,7 @@ func LogZByEnumeration(b *backend.Backend, spec Spec, theta []float32) (float64,
 func LogZByEnumerationContext(ctx context.Context, b *backend.Backend, spec Spec, theta []float32) (float64, error) {
 	space, dim := spec.Space, spec.Space.Dim()
 	build := func(x *Node, weights []*Node) *Node {
-		return models.Over(models.At(spec.Network, weights), spec.base())(x)
+		return models.Over(models.At(spec.Network, weights), spec.Base)(x)
 	}
 	if rbm := spec.fewerHidden(); rbm != nil {
 		space, dim, build = states.Space{Sites: rbm.Hidden(), Values: 2}, rbm.Hidden(), rbm.HiddenEnergy

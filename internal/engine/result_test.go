@@ -318,7 +318,7 @@ func TestReferenceMovesWithoutANewProgram(t *testing.T) {
 	q := &models.Gaussian{Mean: []float64{1, 0}, Std: []float64{2, 1.5}}
 	moved := &models.Gaussian{Mean: []float64{0.5, -0.25}, Std: []float64{1.25, 3}}
 	testutil.Backends(t, func(t *testing.T, b *backend.Backend) {
-		for name, base := range map[string]*models.Gaussian{"no base": nil, "base": q} {
+		for name, base := range map[string]models.Density{"no base": nil, "base": q} {
 			spec := Spec{Network: bowl{dim: 2, κ: 2, fixed: true}, Base: base, Reference: q, Rungs: 3, Chains: chains, Pool: chains,
 				Sampler: samplers.Config{Kind: "langevin", Steps: 1}, Seed: 7}
 			scan := func(s *Shard) []float64 {

@@ -12,9 +12,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/compute/mixing"
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
-	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -111,69 +109,6 @@ func (s *Sampler) ageWalkers() {
 	}
 }
 
-// logReferences returns log q at a state of each ladder, [chains].
-func (t *Trainer) logReferences(rows []float32) (out []float64) {
-	if sp := t.cfg.Spec; sp.Reference != nil && sp.Mixture != nil && sp.Mixture.Scales != nil { // row by row, this would take longer than the scan
-		return sp.Mixture.Scales.LogDensities(rows)
-	}
-	if sp := t.cfg.Spec; sp.Reference != nil && sp.Restricted != nil {
-		return sp.Restricted.LogDensities(rows)
-	}
-	if sp := t.cfg.Spec; sp.Reference != nil && sp.Mixture != nil && sp.Mixture.Defensive > 0 && sp.Domain == nil && sp.ContextReference == nil {
-		if t.mixtureLogs == nil {
-			t.mixtureLogs = normals.Prepare(sp.Mixture)
-		}
-		return t.mixtureLogs(backend.To64(rows))
-	}
-	if sp := t.cfg.Spec; sp.Reference != nil && sp.Domain != nil {
-		return domain.Gaussian{Q: t.adapting.reference, On: sp.Domain}.LogDensities(rows)
-	}
-	if sp := t.cfg.Spec; sp.Reference != nil && sp.noisy() == nil && sp.SiteReference == nil && sp.Mixture == nil && sp.ContextReference == nil {
-		q := t.adapting.reference
-		logNormaliser := q.LogNormaliser() // it takes longer than the rest
-		for x := range slices.Chunk(rows, t.Dim()) {
-			out = append(out, unnormalised(q, x, -logNormaliser))
-		}
-		return out
-	}
-	for x := range slices.Chunk(rows, t.Dim()) {
-		out = append(out, t.logReference(len(out), x))
-	}
-	return out
-}
-
-// logReference is log q at a state x [dim]; gaussian is q where that is a Gaussian, which may have moved. It is 0 on the power path and
-// for noise levels, where V is −E.
-func (s Spec) logReference(gaussian models.Gaussian, x []float32) float64 {
-	switch {
-	case s.noisy() != nil:
-	case s.SiteReference != nil:
-		return s.SiteReference.LogProb(x)
-	case s.Reference != nil && s.Restricted != nil:
-		return s.Restricted.LogDensities(x)[0]
-	case s.Reference != nil && s.Mixture != nil:
-		return s.Mixture.LogProb(backend.To64(x))
-	case s.Reference != nil && s.Domain != nil:
-		return domain.Gaussian{Q: gaussian, On: s.Domain}.LogDensities(x)[0]
-	case s.Reference != nil:
-		return logDensity(gaussian, x)
-	}
-	return 0
-}
-
-func logDensity(q models.Gaussian, x []float32) float64 {
-	return unnormalised(q, x, -q.LogNormaliser())
-}
-
-// unnormalised returns sum plus the exponent of q at a state x [dim].
-func unnormalised(q models.Gaussian, x []float32, sum float64) float64 {
-	for i, v := range x {
-		z := (float64(v) - q.Mean[i]) / q.Std[i]
-		sum -= float64(z*z) / 2
-	}
-	return sum
-}
-
 // minComparedElsewhere is the number of draws of a statistic from which sending them takes far less time than their R̂.
 const minComparedElsewhere = 1 << 14
 
@@ -183,7 +118,7 @@ func (s *Sampler) summarise(open *openRound, outlook *ladder.Outlook) (r *temper
 	sp, cfg, stats := t.cfg.Spec, t.cfg.Tempering, t.Stats()
 	summary := ladder.Summary{Adapts: open.adapts, Path: cfg.Path, Schedule: cfg.Schedule, Explorer: sp.Sampler.Kind, ChainSteps: sp.Sampler.Steps,
 		Betas: t.adapting.ladder.Betas(), StepSizes: t.StepSizes(), Accept: open.accept, Rejections: stats.Rejections(), Attempts: stats.Attempts(),
-		SkipLogZ: sp.reference() == nil || !sp.Sampler.Adjusted(), LogMass: t.logMass()}
+		SkipLogZ: sp.Reference == nil || !sp.Sampler.Adjusted(), LogMass: sp.logMass(t.reference())}
 	if cfg.Path != "power" {
 		summary.Reference = cfg.Reference
 	}

@@ -23,7 +23,7 @@ type SamplerConfig struct {
 	// Spec has the distribution, the kernel and the shapes. Fields about training and the replay buffer are not used.
 	Spec        Spec
 	Tempering   tempering.Config // of at least two rungs
-	Init        string           // first states: one of buffer.Inits; "" is reference if the Spec has a Gaussian, else normal
+	Init        string           // first states: one of buffer.Inits; "" is reference if the Spec has an initial distribution, else normal
 	Data        []float64        // rows from which chains start with Init data
 	Start       Adapted
 	StepsBefore int // training step at which schedules of the kernel are read
@@ -84,7 +84,7 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 	sp.Exchange = cfg.Tempering.Exchange
 	if cfg.Init == "" {
 		cfg.Init = "normal"
-		if sp.Start != nil || sp.reference() != nil || sp.base() != nil {
+		if sp.Initial() != nil {
 			cfg.Init = "reference"
 		}
 	}

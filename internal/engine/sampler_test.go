@@ -370,8 +370,8 @@ func TestFixedReferenceStaysThatOfTheSpec(t *testing.T) {
 	want := newSampler(t, b, cfg)
 	cfg.Start.Reference = &models.Gaussian{Mean: []float64{3, -3}, Std: []float64{0.1, 0.2}}
 	got := newSampler(t, b, cfg)
-	if q := got.Adapted().Reference; !slices.Equal(q.Mean, cfg.Spec.Reference.Mean) || digest(t, got) != digest(t, want) {
-		t.Errorf("a reference that does not move is at %v, want %v", q.Mean, cfg.Spec.Reference.Mean)
+	if q := got.Adapted().Reference; !slices.Equal(q.Mean, cfg.Spec.Gaussian().Mean) || digest(t, got) != digest(t, want) {
+		t.Errorf("a reference that does not move is at %v, want %v", q.Mean, cfg.Spec.Gaussian().Mean)
 	}
 }
 

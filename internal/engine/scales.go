@@ -8,7 +8,6 @@ import (
 	"gonum.org/v1/gonum/mat"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // Scale is what an adaptation has learnt about a rung, in the units of the states, for the steps' [samplers.Scales].
@@ -41,10 +40,8 @@ func (t *Trainer) startScales() *learningScales {
 		return &learningScales{now: t.cfg.Start.Scales}
 	}
 	std := slices.Repeat([]float64{1}, sp.dim())
-	for _, q := range []*models.Gaussian{sp.Base, sp.Start, sp.Reference} {
-		if q != nil {
-			copy(std, q.Std)
-		}
+	if q := sp.Gaussian(); q != nil {
+		copy(std, q.Std)
 	}
 	e := sp.explored()
 	one := Scale{Width: std}

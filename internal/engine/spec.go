@@ -11,8 +11,6 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
-	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
-	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/energy/potts"
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/internal/energy/regularise"
@@ -20,7 +18,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/engine/explore"
 	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -33,35 +30,27 @@ import (
 // Spec has the constants in the programs of a shard: the model, the path, the shapes. Values that may change during a run (β, step sizes,
 // learning rate, random keys) are inputs of every call.
 type Spec struct {
-	Network   models.Energy    // f_θ; the rungs of a [models.Noisy] are its noise levels, see [tempering.PathNoise]
-	Base      *models.Gaussian // E = f_θ − log Base; nil for E = f_θ
-	Reference *models.Gaussian // q of the linear path, whose draws are rung 0; nil for the power path
+	Network models.Energy // f_θ; the rungs of a [models.Noisy] are its noise levels, see [tempering.PathNoise]
+	// Base is in E = f_θ − log Base; nil for E = f_θ. It may be any distribution of the states, or a wall.
+	Base models.Density
+	// Reference is q of the linear path, whose draws are rung 0; nil for the power path. It is a *[models.Gaussian], *[models.NormalMixture] or
+	// *[models.Sites], a *domain.Mixture or *molecule.Reference of bounded states, or an *mdn.Network of a context.
+	Reference models.Density
+	// Start is the distribution of the first states if there is no Reference; nil: Base.
+	Start models.Density
+	// Spread is the Gaussian that gives a ladder from a mixture its first step sizes and scales; nil: the moments of a NormalMixture.
+	Spread *models.Gaussian
 
-	Flat flat.Base // in place of Base, under model.base: flat; else nil
-	// Domain has the real states; nil for all of space. Base and Reference are constant along its closed intervals.
+	// Domain has the real states; nil for all of space. A Gaussian is constant along its closed intervals.
 	Domain *domain.Domain
-	// Mixture replaces Base and Reference, which then have its moments, if they are set. Chains then move in coordinates in which its
-	// components are nearly spherical. One with defensive components replaces only Reference, and sets the coordinates only under
-	// [samplers.DataMass].
-	Mixture *models.NormalMixture
-	// Restricted is that reference within the Domain or the sampler's box, where Mixture describes its coordinates; else nil. Its type is
-	// not part of the API.
-	Restricted Restricted
-
-	// Context is the number of values in the context of a ladder if Network is a [models.Contextual] one; else 0. ContextBase and
-	// ContextReference, mixtures that depend on the context, then replace Base and Reference where both are set.
-	Context                       int
-	ContextBase, ContextReference *mdn.Network
-
-	Start *models.Gaussian // distribution of the first states with buffer.init: reference; nil: Reference, else Base
-
-	// Space says which states are discrete; the zero value is real numbers. SiteBase and SiteReference then replace Base and Reference.
-	Space                   states.Space
-	SiteBase, SiteReference *models.Sites
+	// Space says which states are discrete; the zero value is real numbers.
+	Space states.Space
+	// Context is the number of values in the context of a ladder if Network is a [models.Contextual] one; else 0.
+	Context int
 	// Aligned selects the scans for aligned sequences, see [explore.Spec]. They depend on how the rungs are divided into shards.
 	Aligned bool
 	// Cell restricts a ladder of a fixed pairwise model of categories on the CPU to a part of its states, see [explore.Spec]; nil for all.
-	// log Z is then relative to the mass of SiteReference in the cell.
+	// log Z is then relative to the mass of Reference in the cell.
 	Cell *potts.Cell
 
 	Rungs  int // K, rungs of the shard
@@ -82,7 +71,7 @@ type Spec struct {
 	Weighted, Virtual bool
 	// WeightedRows gives the positives of a step weights, see [Draw].
 	WeightedRows bool
-	// Variational makes q an input of every call, see [Shard.SetReference]; Reference is the first one.
+	// Variational makes q an input of every call, see [explore.Chains.SetReference]; Reference is the first one.
 	Variational bool
 	// Past says that the rungs between the reference and the target are earlier states of the parameters, see [tempering.PathTrajectory]. Each
 	// rung then needs a shard of its own.
@@ -100,14 +89,6 @@ type Spec struct {
 
 	Seed  uint64
 	Shard uint32 // number of the shard in the experiment: part of every device key
-}
-
-// Restricted is a normalised distribution of the states that is made from a mixture of their coordinates: a *domain.Mixture or a
-// *molecule.Reference.
-type Restricted interface {
-	models.Packed
-	Draw(stream *rng.Stream) []float64       // a state [dim], which may lie beyond a bound
-	LogDensities(states []float32) []float64 // [n·dim] → [n]
 }
 
 // Exchanges lists the values of Spec.Exchange. With "state" a row of the device belongs to a rung, and a swap moves the states of two rows.
@@ -139,20 +120,14 @@ func (s Spec) validate() error {
 			errs = append(errs, errors.New("loss: "+fault))
 		}
 	}
-	if s.Space.Discrete() && s.Network != nil && (s.Space.Dim() != s.Network.Dim() || s.Base != nil || s.Reference != nil) {
-		errs = append(errs, fmt.Errorf("states of %v, network of dimension %d: want one dimension, and sites as base and reference", s.Space, s.Network.Dim()))
+	if s.Network != nil {
+		errs = append(errs, s.validateDistributions())
 	}
-	if _, walled := s.Sampler.Bounds(); s.Mixture != nil && (s.Variational || s.Space.Discrete() || s.Restricted == nil && (walled || s.Mixture.Dim() != s.dim())) {
-		errs = append(errs, errors.New("a mixture as base and reference: want states of its dimension, all of space, and a reference that stays"))
-	}
-	if _, fielded := s.Network.(models.Fielded); s.SiteBase != nil && s.Sampler.Conditional() && s.Kernel == nil && s.Network != nil && !fielded {
+	if _, fielded := s.Network.(models.Fielded); is[*models.Sites](s.Base) && s.Sampler.Conditional() && s.Kernel == nil && s.Network != nil && !fielded {
 		errs = append(errs, advice.Keyf("sampler.kind", "%s draws sites given the others, and the energy has no field that could hold the base: use model.base: none, or dmala", s.Sampler.Kind))
 	}
-	if s.Variational && (s.Reference == nil || s.ladder() < 2) {
-		errs = append(errs, fmt.Errorf("variational reference: rungs %d, reference %t, want at least 2 rungs and a reference", s.Rungs, s.Reference != nil))
-	}
-	if s.Past && (s.Rungs < tempering.LeastPast || s.reference() == nil || s.Variational || s.byLabel() || s.pooled() || s.Ladder > 0) {
-		errs = append(errs, fmt.Errorf("past models as rungs: want at least %d rungs, a reference that stays, exchange of states, and neither a pool nor fresh starts", tempering.LeastPast))
+	if s.Past && (s.Rungs < tempering.LeastPast || s.Reference == nil || s.Variational || s.byLabel() || s.pooled() || s.Ladder > 0) {
+		errs = append(errs, fmt.Errorf("past models as rungs: want at least %d rungs, a fixed reference, exchange of states, and neither a pool nor fresh starts", tempering.LeastPast))
 	}
 	errs = append(errs, s.validateNoise(), s.validateContext(), s.validateDomain())
 	if s.Exchange != "" && !slices.Contains(Exchanges(), s.Exchange) {
@@ -167,7 +142,7 @@ func (s Spec) validate() error {
 	if (s.Sampler.Learns() || s.Sampler.Slices > 0) && s.byLabel() {
 		errs = append(errs, errors.New("exchange: label moves the rungs between the rows, whose scales stay: use state with sampler.mass: adapt, sampler.slices and sampler.kind: slice"))
 	}
-	if s.Sampler.Independent > 0 && (s.Reference == nil || s.Past) {
+	if s.Sampler.Independent > 0 && (s.Reference == nil || s.Space.Discrete() || s.Past) {
 		errs = append(errs, advice.Keyf("sampler.independent", "%d, whose proposals are draws of a reference: want a linear path of at least 2 rungs, or 0", s.Sampler.Independent))
 	}
 	if s.byLabel() && s.ladder() < 2 {
@@ -184,8 +159,8 @@ func (s Spec) validateDomain() error {
 	switch {
 	case s.Domain == nil:
 		return nil
-	case s.Space.Discrete() || s.Mixture != nil && s.Restricted == nil || s.Context > 0 || s.noisy() != nil:
-		return errors.New("a domain of the states: want a plain energy of real numbers, without a mixture or a context")
+	case s.Space.Discrete() || s.Context > 0 || s.noisy() != nil:
+		return errors.New("a domain of the states: want a plain energy of real numbers, without a context")
 	case !domain.Suits(s.Sampler.Kind) || s.Sampler.Mass.Adapts() || len(s.Sampler.Box)+len(s.Sampler.Clamp) > 0:
 		return advice.Keyf("sampler.kind", "%s on a domain of the states, want mala, hmc or langevin, without box, clamp and mass: adapt", s.Sampler.Kind)
 	}
@@ -234,42 +209,8 @@ func (s Spec) negatives() int {
 	return s.Chains
 }
 
-// reference is the distribution of rung 0 of a linear path, nil on the power path.
-func (s Spec) reference() models.Density {
-	switch {
-	case s.SiteReference != nil:
-		return s.SiteReference
-	case s.Reference != nil && s.Restricted != nil:
-		return s.Restricted
-	case s.Reference != nil && s.Mixture != nil:
-		return s.Mixture
-	case s.Reference != nil && s.ContextReference != nil:
-		return s.ContextReference
-	case s.Reference != nil:
-		return s.Domain.Restrict(s.Reference)
-	}
-	return nil
-}
-
-// base is the distribution in E = f − log base, nil for E = f.
-func (s Spec) base() models.Density {
-	switch {
-	case s.Flat != nil:
-		return s.Flat
-	case s.SiteBase != nil:
-		return s.SiteBase
-	case s.Base != nil && s.Mixture != nil && s.Mixture.Defensive == 0:
-		return s.Mixture
-	case s.Base != nil && s.ContextBase != nil:
-		return s.ContextBase
-	case s.Base != nil:
-		return s.Domain.Restrict(s.Base)
-	}
-	return nil
-}
-
 // Energy returns E = f_θ − log base.
-func (s Spec) Energy() models.Energy { return models.WithDensity(s.Network, s.base()) }
+func (s Spec) Energy() models.Energy { return models.WithDensity(s.Network, s.onDomain(s.Base)) }
 
 // learning returns the configuration for training the network.
 func (s Spec) learning() learn.Config {
@@ -280,7 +221,7 @@ func (s Spec) learning() learn.Config {
 	if loss == nil {
 		loss = losses.ContrastiveDivergence{Penalties: losses.Penalties{Energy: s.Loss.EnergyPenalty, Gradient: s.Loss.GradientPenalty}}
 	}
-	c := learn.Config{Network: s.Network, Base: s.base(), Loss: loss, Optimizer: s.Optimizer, L1: s.Loss.L1, L2: s.Loss.L2, Seed: s.Seed, Whitening: s.Whitening}
+	c := learn.Config{Network: s.Network, Base: s.onDomain(s.Base), Loss: loss, Optimizer: s.Optimizer, L1: s.Loss.L1, L2: s.Loss.L2, Seed: s.Seed, Whitening: s.Whitening}
 	c.Regularisation = s.Regularisation
 	if c.Optimizer.LR.Kind == "" { // for chains without training
 		c.Optimizer.LR = schedules.Constant(1)
@@ -331,14 +272,14 @@ func (s Spec) learnsOn(b *backend.Backend) (*backend.Backend, error) {
 // exploring returns the specification for the chains of a shard with the given range of rungs, number of ladders, and number of columns of
 // the replay buffer.
 func (s Spec) exploring(rungs [2]int, ladders, pool int) explore.Spec {
-	e := explore.Spec{Network: s.Network, Base: s.base(), Moves: s.Variational, Space: s.Space, Domain: s.Domain, Context: s.Context, Rungs: rungs[1] - rungs[0], Chains: ladders, Mix: s.Mix,
+	e := explore.Spec{Network: s.Network, Base: s.onDomain(s.Base), Moves: s.Variational, Space: s.Space, Domain: s.Domain, Context: s.Context, Rungs: rungs[1] - rungs[0], Chains: ladders, Mix: s.Mix,
 		AnyRung: s.byLabel(), Alone: s.ladder() == 1, Given: s.FromData, Aligned: s.Aligned, Cell: s.Cell, Sampler: s.Sampler, Kernel: s.Kernel}
 	e.Incoming = e.Rungs < s.ladder() && !e.AnyRung
 	if s.pooled() {
 		e.Pool = pool
 	}
 	if !e.Alone || s.Sampler.Independent > 0 {
-		e.Reference = s.reference()
+		e.Reference = s.onDomain(s.Reference)
 	}
 	if e.Reference != nil && !e.Alone && (rungs[0] == 0 || e.AnyRung) {
 		e.Drawn = ladders

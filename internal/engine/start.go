@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -171,7 +170,7 @@ type startFunc func(z *rng.Stream, rung int, into []float32)
 func (t *Trainer) startDistribution() startFunc {
 	sp, init, dim := t.cfg.Spec, t.cfg.Buffer.Init, t.cfg.Spec.dim()
 	mean, std, state := make([]float64, dim), make([]float64, dim), make([]float64, dim)
-	q := cmp.Or(sp.Start, sp.Reference, sp.Base)
+	q, initial := sp.Gaussian(), sp.Initial()
 	for i := range std {
 		switch {
 		case t.ring():
@@ -182,12 +181,18 @@ func (t *Trainer) startDistribution() startFunc {
 			std[i] = 1
 		}
 	}
-	sites := cmp.Or(sp.SiteReference, sp.SiteBase, new(models.UniformSites(sp.Space)))
+	sites, ok := initial.(*models.Sites)
+	if !ok {
+		sites = new(models.UniformSites(sp.Space))
+	}
+	if init == "normal" || t.ring() {
+		initial = nil
+	}
 	return func(z *rng.Stream, rung int, into []float32) {
 		switch {
 		case init == "point":
 			copy(state, t.cfg.Buffer.Point)
-		case init == "data" && (rung == sp.Rungs-1 || q == nil && sp.SiteReference == nil || sp.Flat != nil || sp.Domain != nil):
+		case init == "data" && (rung == sp.Rungs-1 || q == nil && sp.Reference == nil || sp.Wall() != nil || sp.Domain != nil):
 			// The hotter rungs start at the reference, unless the network alone is the energy: it may then have hard cores.
 			copy(state, t.cfg.dataRow(z.IntN, dim))
 		case sp.Space.Discrete():
@@ -201,10 +206,10 @@ func (t *Trainer) startDistribution() startFunc {
 			for i := range state {
 				state[i] = lo + float64((hi-lo)*z.Float64())
 			}
-		case sp.Restricted != nil && init != "normal" && !t.ring():
-			copy(state, sp.Restricted.Draw(z))
-		case sp.Mixture != nil && init != "normal" && !t.ring():
-			sp.Mixture.Draw(z.Float64, z.Normal, state)
+		case is[restrictedMixture](initial):
+			copy(state, initial.(restrictedMixture).Draw(z))
+		case is[*models.NormalMixture](initial):
+			initial.(*models.NormalMixture).Draw(z.Float64, z.Normal, state)
 		default:
 			for i := range state {
 				state[i] = mean[i] + float64(std[i]*z.Normal())

@@ -200,7 +200,7 @@ func (t *Trainer) rewind() (err error) {
 func (t *Trainer) newEnsemble() (*tempering.Ensemble, error) {
 	cfg, sp := t.cfg.Tempering, t.cfg.Spec
 	return tempering.NewEnsemble(tempering.Settings{Ladder: t.adapting.ladder, Columns: sp.Pool, Offset: uint32(sp.firstColumn()),
-		Seed: sp.Seed, Fresh: sp.reference() != nil, Schedule: cfg.Schedule, Window: max(1, cfg.Window)})
+		Seed: sp.Seed, Fresh: sp.Reference != nil, Schedule: cfg.Schedule, Window: max(1, cfg.Window)})
 }
 
 // SetTheta replaces the parameters, for example after averaging over groups. They change about as much as in an optimizer step, so ladder,

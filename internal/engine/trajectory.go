@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -69,7 +68,7 @@ func (r *pastRung) close() {
 
 // pastSpec is what the chains of a single rung are made from; drawn ones are those of the reference.
 func (s Spec) pastSpec(drawn bool) explore.Spec {
-	e := explore.Spec{Network: s.Network, Base: s.base(), Reference: s.reference(), Space: s.Space, Domain: s.Domain, Rungs: 1, Chains: s.Chains, Given: !drawn, Sampler: s.Sampler, Kernel: s.Kernel}
+	e := explore.Spec{Network: s.Network, Base: s.onDomain(s.Base), Reference: s.onDomain(s.Reference), Space: s.Space, Domain: s.Domain, Rungs: 1, Chains: s.Chains, Given: !drawn, Sampler: s.Sampler, Kernel: s.Kernel}
 	if drawn {
 		e.Drawn = s.Chains
 	}
@@ -81,7 +80,7 @@ func (cfg *TrajectoryConfig) check() error {
 	switch {
 	case s.Network == nil || s.Chains < 1 || len(cfg.Models) == 0:
 		return fmt.Errorf("engine: trajectory: %d models, %d ladders, want at least 1 of each", len(cfg.Models), s.Chains)
-	case s.reference() == nil:
+	case s.Reference == nil:
 		return errors.New("engine: trajectory: no reference, want one that can be drawn from")
 	case !s.Sampler.Adjusted() || s.Sampler.Learns() || s.Sampler.Slices > 0 || s.Sampler.Independent > 0:
 		return fmt.Errorf("engine: trajectory: sampler.kind: %s, want one with a Metropolis test, and without scales that it learns", s.Sampler.Kind)
@@ -289,8 +288,8 @@ func (t *Trajectory) makeScan(ctx context.Context, states bool) (s trajectorySca
 	}
 	if sp, top := t.cfg.Spec, len(t.x)-1; states {
 		s.States = slices.Clone(t.x[top])
-		for b, v := range t.v[top] {
-			s.Energy = append(s.Energy, -v-sp.logReference(sp.gaussianReference(), s.States[b*t.Dim():][:t.Dim()]))
+		for b, logReference := range sp.logDensities(sp.Reference, s.States) {
+			s.Energy = append(s.Energy, -t.v[top][b]-logReference)
 		}
 	}
 	lower, upper, err := t.ratios(ctx)
@@ -362,11 +361,11 @@ func (t *Trajectory) Measure(ctx context.Context, o RoundOptions) (*tempering.Ro
 	}
 	summary := ladder.Summary{Path: tempering.PathTrajectory, Schedule: "deo", Reference: "gaussian", Explorer: sp.Sampler.Kind, ChainSteps: sp.Sampler.Steps,
 		StepSizes: append([]float64{0}, t.steps...), Accept: append([]float64{1}, divided(explored, recorder.Scans)...),
-		Rejections: divided(rejected, recorder.Scans), Attempts: uint64(recorder.Scans * n / 2), LogMass: sp.logMass(sp.gaussianReference())}
+		Rejections: divided(rejected, recorder.Scans), Attempts: uint64(recorder.Scans * n / 2), LogMass: sp.logMass(sp.Reference)}
 	for i := range k {
 		summary.Betas = append(summary.Betas, float64(i)/float64(k-1))
 	}
-	if sp.SiteReference != nil {
+	if sp.Space.Discrete() {
 		summary.Reference = "sites"
 	}
 	r := recorder.Round(summary)
@@ -418,6 +417,3 @@ func grouped(series [][][]float64) [][][]float64 {
 	}
 	return out
 }
-
-// gaussianReference returns the reference, or a Gaussian without coordinates if that is none.
-func (s Spec) gaussianReference() models.Gaussian { return *cmp.Or(s.Reference, &models.Gaussian{}) }

@@ -49,7 +49,7 @@ func TestDiscreteStatesAlongPastModels(t *testing.T) {
 	for name, c := range map[string]struct {
 		network models.Discrete
 		kind    string
-		base    *models.Sites
+		base    models.Density
 	}{
 		"Ising, metropolis":       {must[*models.Pairwise](t)(models.NewPairwise(models.UniformSites(spins))), "metropolis", nil},
 		"Ising on a base, gibbs":  {must[*models.Pairwise](t)(models.NewPairwise(skewed)), "gibbs", &skewed},
@@ -70,9 +70,9 @@ func TestDiscreteStatesAlongPastModels(t *testing.T) {
 			}
 			q := models.UniformSites(space)
 			if c.base != nil {
-				q = *c.base
+				q = *c.base.(*models.Sites)
 			}
-			spec := Spec{Network: c.network, Space: space, SiteBase: c.base, SiteReference: &q, Rungs: 1, Chains: 64, Seed: 3,
+			spec := Spec{Network: c.network, Space: space, Base: c.base, Reference: &q, Rungs: 1, Chains: 64, Seed: 3,
 				Sampler: samplers.Config{Kind: c.kind, Steps: 4}.WithDefaults()}
 			logZ, mean := enumerated(t, space, func(x []float32) ([]float64, error) {
 				two := spec
@@ -122,8 +122,7 @@ func TestMixtureAlongPastModels(t *testing.T) {
 		mean[1] += a * (m[1] + l[2]*lt[0] + l[3]*lt[1])
 	}
 	mean[0], mean[1] = mean[0]/z, mean[1]/z
-	moments := q.Moments()
-	spec := Spec{Network: tilted{2}, Base: &moments, Reference: &moments, Mixture: q, Rungs: 1, Chains: 64, Seed: 2,
+	spec := Spec{Network: tilted{2}, Base: q, Reference: q, Rungs: 1, Chains: 64, Seed: 2,
 		Sampler: samplers.Config{Kind: "mala", Steps: 5, StepSize: schedules.Constant(0.3)}}
 	along(t, TrajectoryConfig{Spec: spec, Models: [][]float32{{0.2, -0.1}, {0.5, -0.3}, backend.To32(tilt)}}, math.Log(z), mean)
 }

@@ -125,7 +125,7 @@ func TestTemperingLearnsTheWeightsOfTwoPatterns(t *testing.T) {
 			}
 			if len(tc.betas) > 1 {
 				q := models.UniformSites(space)
-				cfg.Spec.SiteReference = &q
+				cfg.Spec.Reference = &q
 			}
 			tr := must[*Trainer](t)(NewTrainer(testutil.Backend(t, backend.Go), cfg))
 			defer tr.Close()

@@ -31,7 +31,7 @@ const (
 // hasLayers reports whether log Z can be measured on the joint distribution of two layers, see [models.Layers].
 func (e discreteRecipe) hasLayers() bool {
 	_, rbm := e.model.Network.(*models.RBM)
-	return rbm && e.model.Spec().SiteBase == nil && e.model.Spec().Kernel == nil
+	return rbm && e.model.Spec().Base == nil && e.model.Spec().Kernel == nil
 }
 
 // useFewLadders replaces the ladders for log Z by a few that choose their own rungs, and those of a restricted Boltzmann machine by ladders of
@@ -68,7 +68,7 @@ func (e discreteRecipe) useFewLadders(cfg *engine.SamplerConfig, o *sampling.Tem
 	if err != nil {
 		return err
 	}
-	cfg.Spec.Network, cfg.Spec.Space, cfg.Spec.SiteReference = layers, layers.Space(), &q
+	cfg.Spec.Network, cfg.Spec.Space, cfg.Spec.Reference = layers, layers.Space(), &q
 	cfg.Spec.Sampler, cfg.Start = samplers.Config{Kind: "gibbs", Steps: e.model.Config.Sampler.Steps}.WithDefaults(), engine.Adapted{}
 	cfg.Spec.Rungs, cfg.Spec.Exchange = layeredRungs, "state"
 	t.Rungs, t.Betas, t.Ladder, t.Path, t.Reference, t.Exchange, t.Schedule = layeredRungs, nil, "adaptive", "linear", "sites", "state", "deo"

@@ -33,8 +33,7 @@ const (
 
 // isSearchedForFarMass is false for a formula or a potential on a domain, whose symmetries put most of its mass far from all rows.
 func (e Evaluator) isSearchedForFarMass() bool {
-	spec := e.Spec()
-	hasWall := spec.Restricted != nil || e.Config.Model.Blend || (spec.Flat != nil || spec.Mixture != nil) && model.BoundsOf(e.Model) == nil
+	hasWall := model.ReferenceMixture(e.Model) != nil || e.Config.Model.Blend || e.Spec().Wall() != nil && model.BoundsOf(e.Model) == nil
 	return hasWall && e.Kind() == model.Plain && !model.IsMolecule(e.Model) && e.Data.N() >= 2
 }
 
@@ -70,8 +69,9 @@ func (e Evaluator) findsFarMass(ctx context.Context, b *backend.Backend, w model
 func MeasureMassBeyondWall(ctx context.Context, b *backend.Backend, m *model.Model, theta, samples []float32, logZ float64) (float64, error) {
 	const widening = 2
 	spec := m.Spec()
-	spec.Flat = slices.Clone(spec.Flat)
-	spec.Flat[len(spec.Flat)-1] *= widening
+	wall := slices.Clone(spec.Wall())
+	wall[len(wall)-1] *= widening
+	spec.Base = wall
 	missed, err := New(m).findMissedMass(ctx, b, spec, theta, backend.To64(samples), logZ, widening)
 	if missed == nil {
 		return 0, err

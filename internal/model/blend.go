@@ -50,7 +50,7 @@ func WhyNoBlend(m *Model) string {
 		return "the energy is the potential of a molecule, whose forces a mixture of torsions would make jump: " + leaveOut
 	case m.Kind() != Plain:
 		return "the recipe is " + string(m.Kind()) + ", and only a plain energy of real numbers has a blend: " + leaveOut
-	case status.Level < experiment.RecipeWall && (m.reference == nil || trained == m.Config), withoutBlend(m.chains.Spec).Flat == nil:
+	case status.Level < experiment.RecipeWall && (m.reference == nil || trained == m.Config), withoutBlend(m.chains.Spec).Wall() == nil:
 		return "it does not work with " + cmp.Or(status.Obstacle, "a model without a wall") + ": " + leaveOut + ", or train with model.base: flat and tempering.reference: mixture"
 	case m.reference == nil || m.domain.Constraints() > 0 && m.facts != nil && m.facts.large == nil:
 		return "the run has fitted no mixture for it: " + leaveOut
@@ -102,8 +102,8 @@ func SmallBaseline(m *Model) *models.NormalMixture {
 // BlendSpec returns chains of the model with the energy of a blend of its network. [WhyNoBlend] must have no objection.
 func BlendSpec(m *Model, spec engine.Spec, blending flat.Blending) engine.Spec {
 	spec = withoutBlend(spec)
-	spec.Network = flat.Blend{Network: spec.Network, Wall: spec.Flat, Mixture: ReweighMixture(m, blending), Blending: blending}
-	spec.Flat = nil
+	spec.Network = flat.Blend{Network: spec.Network, Wall: spec.Wall(), Mixture: ReweighMixture(m, blending), Blending: blending}
+	spec.Base = nil
 	return spec
 }
 
@@ -111,7 +111,7 @@ func BlendSpec(m *Model, spec engine.Spec, blending flat.Blending) engine.Spec {
 func withoutBlend(spec engine.Spec) engine.Spec {
 	if blend, ok := spec.Network.(flat.Blend); ok {
 		spec.Network = blend.Network
-		spec.Flat = blend.Wall
+		spec.Base = blend.Wall
 	}
 	return spec
 }

@@ -174,12 +174,13 @@ func (m conditionalRecipe) configure(chains *engine.TrainerConfig, stored *Const
 		return err
 	}
 	spec := &chains.Spec
-	spec.Context, spec.ContextReference = m.contexts.Dim(), m.contexts.mixture
+	spec.Context = m.contexts.Dim()
 	if m.baseIsContextMixture(stored) {
 		m.model.Base = &m.model.Gaussian // it only says that there is a base
-		spec.Base, spec.ContextBase, m.model.data.ContextBase = m.model.Base, m.contexts.mixture, m.contexts.mixture
+		spec.SetMixture(m.contexts.mixture)
+		spec.Base, spec.Spread, m.model.data.Base = m.contexts.mixture, m.model.Base, m.contexts.mixture
 	} else if m.contexts.mixture != nil {
-		spec.ContextReference = m.contexts.mixture.Widened(referenceWideShare)
+		spec.SetMixture(m.contexts.mixture.Widened(referenceWideShare))
 	}
 	spec.Mix, spec.Weighted = !spec.FromData, false
 	chains.Contexts, chains.SameRows = m.contexts.writeBatch, false

@@ -36,7 +36,7 @@ func (cx Contexts) addConstants(c *Constants) {
 	if cx.model.Config.Data.Path != "" && x.Scale != nil {
 		c.context = x.Affine
 	}
-	c.contextMixture, c.contextBase, c.support = cx.mixture, cx.model.chains.Spec.ContextBase != nil, cx.support
+	c.contextMixture, c.contextBase, c.support = cx.mixture, cx.CorrectsMixture(), cx.support
 	if c.contextBase {
 		c.Base = nil
 	}

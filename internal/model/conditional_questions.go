@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
@@ -36,8 +37,9 @@ func (cx Contexts) NewSolver(b *backend.Backend, w Snapshot) (*contexts.Solver, 
 	if of.Ladder, err = m.Sampler().LogZConfig(w, 0); err != nil {
 		return nil, err
 	}
-	of.Mixture, of.Spread = m.chains.Spec.ContextReference, m.Gaussian
-	if of.Corrects = cx.CorrectsMixture() && m.Config.Model.Normalise != nil && of.Ladder.Spec.Base != nil; of.Corrects { // earlier runs keep their answers
+	of.Mixture, _ = m.chains.Spec.Initial().(*mdn.Network)
+	of.Spread = m.Gaussian
+	if of.Corrects = cx.CorrectsMixture() && m.Config.Model.Normalise != nil; of.Corrects { // earlier runs keep their answers
 		of.IsMixture = w.Step > 0 && m.hasZeroNetwork(w)
 	}
 	if box, walled := m.Config.Sampler.Bounds(); walled {
@@ -47,7 +49,10 @@ func (cx Contexts) NewSolver(b *backend.Backend, w Snapshot) (*contexts.Solver, 
 }
 
 // CorrectsMixture reports whether the base of a conditional model is its mixture density network, with which its training then begins.
-func (cx Contexts) CorrectsMixture() bool { return cx.model.chains.Spec.ContextBase != nil }
+func (cx Contexts) CorrectsMixture() bool {
+	_, isMixture := cx.model.chains.Spec.Base.(*mdn.Network)
+	return isMixture
+}
 
 // errNeedsContexts is returned where a conditional model is treated as one distribution.
 var errNeedsContexts = errors.New("the model is conditional, with another distribution for each context: `coordinator evaluate` checks its ladders, and `coordinator predict` asks it")

@@ -101,8 +101,8 @@ const listedFactors = 1 << 20
 // Constants returns the constants of the model.
 func (m *Model) Constants() Constants {
 	dim := m.Data.Dim
-	c := Constants{Base: m.Base, flat: m.data.Flat, ellipsoid: m.ellipsoid, student: m.students.base, domain: m.domain, molecule: m.molecule, Mixture: m.Mixture, transform: m.table.transform, covariance: m.Noise.Covariance(), channels: m.Noise.Channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
-	if q := m.chains.Spec.SiteBase; q != nil {
+	c := Constants{Base: m.Base, flat: m.wall, ellipsoid: m.ellipsoid, student: m.students.base, domain: m.domain, molecule: m.molecule, Mixture: m.Mixture, transform: m.table.transform, covariance: m.Noise.Covariance(), channels: m.Noise.Channels, Temperature: 1, Data: datasets.Affine{Shift: make([]float64, dim), Scale: slices.Repeat([]float64{1}, dim)}}
+	if q, ok := m.chains.Spec.Base.(*models.Sites); ok {
 		c.Sites = q.Logs
 	}
 	if f, ok := m.Network.(models.Fitted); ok {

@@ -66,18 +66,24 @@ func (m discreteRecipe) configure(chains *engine.TrainerConfig, stored *Constant
 	spec := &chains.Spec
 	spec.Space = m.model.Data.Space
 	if m.model.Config.Model.Base == "sites" {
-		spec.SiteBase = m.states.sites
+		spec.Base = m.states.sites
 		if stored != nil && stored.Sites != nil {
-			spec.SiteBase = &models.Sites{Space: m.model.Data.Space, Logs: stored.Sites}
+			spec.Base = &models.Sites{Space: m.model.Data.Space, Logs: stored.Sites}
 		}
 	}
 	if t := m.model.Config.Tempering; t.Fresh() {
-		spec.SiteReference = m.states.sites
+		spec.Reference = m.states.sites
 		if t.Reference == "uniform" {
-			spec.SiteReference = new(models.UniformSites(m.model.Data.Space))
+			spec.Reference = new(models.UniformSites(m.model.Data.Space))
 		}
 	}
 	return nil
+}
+
+// base returns the base of the energy; nil if it has none.
+func (ds DiscreteStates) base() *models.Sites {
+	q, _ := ds.model.chains.Spec.Base.(*models.Sites)
+	return q
 }
 
 // batchStates returns a function for the batches of discrete data, as the values of their sites.

@@ -79,7 +79,7 @@ func scanCounter(o DrawOptions, chains int) func(scans int) error {
 func HalfwayStates(s *Samples) []uint8 { return s.halfway }
 
 func (m discreteRecipe) addLadder(cfg *engine.SamplerConfig) {
-	cfg.Spec.SiteReference = m.states.sites
+	cfg.Spec.Reference = m.states.sites
 	if m.model.chains.Spec.Rungs < 2 && cfg.Spec.Chains > MaxDiscreteLadders {
 		cfg.Spec.Chains, cfg.Tempering.Chains = MaxDiscreteLadders, MaxDiscreteLadders
 	}

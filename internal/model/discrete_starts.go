@@ -126,7 +126,7 @@ func withoutLadder(cfg engine.TrainerConfig) engine.TrainerConfig {
 	cfg.Tempering.Split = 1
 	if cfg.Spec.Rungs > 1 {
 		spec, t := &cfg.Spec, &cfg.Tempering
-		spec.Rungs, spec.SiteReference, spec.Variational, spec.Virtual, spec.Weighted = 1, nil, false, false, false
+		spec.Rungs, spec.Reference, spec.Variational, spec.Virtual, spec.Weighted = 1, nil, false, false, false
 		t.Rungs, t.Betas, t.VirtualSwaps, t.Placement, t.Reference = 1, nil, false, "ladder", "sites"
 		cfg.Start = engine.Adapted{}
 	}

@@ -47,7 +47,7 @@ func (ds DiscreteStates) family(theta []float32, seed uint64) (subfamily.Family,
 	if d == nil || d.N() == 0 {
 		return subfamily.Family{}, ErrNoTrainingRows
 	}
-	f := subfamily.Family{Network: ds.model.chains.Spec.Network.(*models.Pairwise), Base: ds.model.chains.Spec.SiteBase, Theta: theta, Rows: d.States(), Weights: d.Weights}
+	f := subfamily.Family{Network: ds.model.chains.Spec.Network.(*models.Pairwise), Base: ds.base(), Theta: theta, Rows: d.States(), Weights: d.Weights}
 	if d.N() > maxSubfamilyRows {
 		all, sites := f.Rows, d.Space.Sites
 		f.Rows, f.Weights = nil, nil

@@ -21,7 +21,7 @@ func (m *Model) setMass(spec *engine.Spec) (err error) {
 		return nil // The chains take the covariance of its components.
 	}
 	spec.Sampler.Mass = nil
-	inDataUnits := (m.Kind() == Plain || m.Kind() == Conditional) && spec.ContextReference == nil
+	inDataUnits := (m.Kind() == Plain || m.Kind() == Conditional) && m.contexts.mixture == nil
 	if inDataUnits && takesMass {
 		spec.Sampler.Mass, err = m.dataMass()
 	}

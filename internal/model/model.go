@@ -83,6 +83,7 @@ type Model struct {
 	sampled  bool                                 // Data are samples, see WithSampledRows
 
 	reference  *models.NormalMixture       // see [ReferenceMixture]
+	wall       flat.Base                   // of model.base: flat, which the ellipsoid replaces if there is one
 	ellipsoid  flat.Base                   // see [Constants]
 	blending   *flat.Blending              // for the trained weights, see [WithBlending]; nil if it is not known
 	duration   float64                     // for the trained weights, see [WithDuration]; 0 if it is not known

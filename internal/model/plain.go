@@ -156,21 +156,23 @@ func (m plainRecipe) setFlatBase(spec *engine.Spec, stored *Constants) error {
 	}
 	switch base := m.model.Config.Model.Base; {
 	case stored != nil && !stored.refit:
-		spec.Flat = stored.flat
+		m.model.wall = stored.flat
 		m.model.ellipsoid = stored.ellipsoid
 	case m.model.molecule != nil:
-		spec.Flat = m.model.molecule.Wall().Sphere()
+		m.model.wall = m.model.molecule.Wall().Sphere()
 	case (base == flatBase || base == studentBase) && !bounds.Compact():
 		q, err := m.model.gaussian(1)
 		if err != nil {
 			return advice.Keyf("data", "%w", err)
 		}
 		n, read := m.readEnclosedRows()
-		spec.Flat = flat.Fit(flat.Without(q, bounds), m.model.Config.Loss.DataNoise, n, read)
+		m.model.wall = flat.Fit(flat.Without(q, bounds), m.model.Config.Loss.DataNoise, n, read)
 	}
-	m.model.data.Flat = spec.Flat
-	if spec.Flat != nil && m.model.ellipsoid != nil {
-		spec.Flat = m.model.ellipsoid
+	if m.model.wall != nil {
+		spec.Base, m.model.data.Base = m.model.wall, m.model.wall
+		if m.model.ellipsoid != nil {
+			spec.Base = m.model.ellipsoid
+		}
 	}
 	return nil
 }
@@ -199,13 +201,11 @@ func (m plainRecipe) setBase(spec *engine.Spec, q models.Gaussian, stored *Const
 	}
 	m.model.Gaussian = q
 	if hasBase {
-		m.model.Base = &q
+		m.model.Base, m.model.data.Base, spec.Base = &q, &q, &q
 	}
 	if m.model.Config.Tempering.Fresh() || m.model.Kind() == Plain && m.model.hasPlainMixture() {
-		m.model.Reference = &q
+		m.model.Reference, spec.Reference = &q, &q
 	}
-	m.model.data.Base = m.model.Base
-	spec.Base, spec.Reference = m.model.Base, m.model.Reference
 }
 
 func (m plainRecipe) writeBatch(step, from, to int, x []float32, labels []int32) error {
@@ -318,5 +318,5 @@ func EllipsoidOf(m *Model) flat.Base {
 	if m.ellipsoid != nil {
 		return m.ellipsoid
 	}
-	return withoutBlend(m.chains.Spec).Flat
+	return withoutBlend(m.chains.Spec).Wall()
 }

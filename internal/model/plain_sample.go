@@ -68,7 +68,7 @@ func (m plainRecipe) restrict(context.Context, *backend.Backend, Snapshot, *Samp
 }
 
 func (m plainRecipe) addLadder(cfg *engine.SamplerConfig) {
-	cfg.Spec.Reference = new(m.model.Gaussian)
+	cfg.Spec.SetLinearPath(new(m.model.Gaussian))
 	m.model.proposeFromReference(&cfg.Spec)
 }
 

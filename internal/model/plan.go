@@ -106,7 +106,7 @@ func (work StateWork) Plan(m *Model, replicas int, measured *tempering.Round, jo
 		e.Patches = work.patches
 	}
 	if cfg.Loss.Chains() {
-		e.Mix, e.FromData, e.Virtual, e.Fresh = chains.Mix, chains.FromData, chains.Virtual, chains.Reference != nil || chains.SiteReference != nil
+		e.Mix, e.FromData, e.Virtual, e.Fresh = chains.Mix, chains.FromData, chains.Virtual, chains.Reference != nil
 		e.Past, e.Noise = cfg.Tempering.Path == tempering.PathTrajectory, m.Noise.Network != nil
 		e.Twice, e.OnAll = cfg.Loss.GradientPenalty > 0, cfg.Tempering.GradientOn == "all"
 		if !onGPUs && work.counted {

@@ -59,7 +59,7 @@ func (m plainRecipe) setReference(spec *engine.Spec, stored *Constants) error {
 	if m.model.Mixture != nil {
 		// As base and reference at once it is evaluated only once, but then it decides the units of the chains.
 		if m.model.hasPlainMixture() && spec.Sampler.Mass.FollowsData() && isMALAOrHMC(spec.Sampler) && !m.model.ownKernel {
-			spec.Mixture = m.model.Mixture
+			m.useMixture(spec)
 			m.model.proposeFromReference(spec)
 			return nil
 		}
@@ -78,14 +78,21 @@ func (m plainRecipe) setReference(spec *engine.Spec, stored *Constants) error {
 			return err
 		}
 	}
-	spec.Mixture = m.model.reference
 	if m.model.molecule != nil {
-		spec.Restricted = m.model.molecule.NewReference(m.model.reference)
+		spec.SetMixture(m.model.molecule.NewReference(m.model.reference))
 	} else if bounds := m.model.bounds(); bounds != nil {
-		spec.Restricted = bounds.RestrictMixture(m.model.reference, m.model.coordinates, m.model.Gaussian)
+		spec.SetMixture(bounds.RestrictMixture(m.model.reference, m.model.coordinates, m.model.Gaussian))
+	} else {
+		spec.SetMixture(m.model.reference)
 	}
 	m.model.proposeFromReference(spec)
 	return nil
+}
+
+// useMixture replaces the Gaussian base and reference by the model's mixture.
+func (m plainRecipe) useMixture(spec *engine.Spec) {
+	spec.SetMixture(m.model.Mixture)
+	spec.Base = m.model.Mixture
 }
 
 // fitReference sets the reference of a model whose checkpoint has none. With fitsWall, a whitened training takes the shape of its wall from it.
@@ -106,16 +113,16 @@ func (m plainRecipe) fitReference(spec *engine.Spec, fitsWall bool) error {
 		m.model.reference = addDefensive(fitted, m.model.moleculeFitter().listDefensive(fitted))
 		return nil
 	}
-	if fitsWall && spec.Flat != nil && m.model.whitener().isAsked() {
+	if fitsWall && spec.Wall() != nil && m.model.whitener().isAsked() {
 		m.fitEllipsoid(fitted)
-		spec.Flat = m.model.ellipsoid
+		spec.Base = m.model.ellipsoid
 	}
 	in, dim := m.model.coordinates, fitted.Dim()
 	wide := []component{{gaussianWeight, in.Select(m.model.Gaussian.Mean), in.Select(m.model.Gaussian.Std), 1}}
 	if ellipsoid := m.model.ellipsoid.Reduce(in, m.model.Data.Dim); ellipsoid != nil {
 		wide[0] = component{gaussianWeight, ellipsoid[:dim], ellipsoid.Factor(dim), m.model.Config.Tempering.ReferenceScale}
 	}
-	wall := spec.Flat.Reduce(in, m.model.Data.Dim)
+	wall := spec.Wall().Reduce(in, m.model.Data.Dim)
 	widths := wall.Cover(dim)
 	for _, width := range widths {
 		wide = append(wide, component{wallWeight / float64(len(widths)), wall[:dim], wall.Factor(dim), width})

@@ -7,6 +7,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/testing/modeltest"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 func TestARunKeepsItsMixtureReferenceWithoutItsRows(t *testing.T) {
@@ -30,14 +31,15 @@ func TestARunKeepsItsMixtureReferenceWithoutItsRows(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := fitted.Spec().Mixture; want == nil || !reflect.DeepEqual(stored.Spec().Mixture, want) {
-		t.Errorf("reference %+v, want the fitted mixture %+v", stored.Spec().Mixture, want)
+	if want, _ := fitted.Spec().Reference.(*models.NormalMixture); want == nil || !reflect.DeepEqual(stored.Spec().Reference, want) {
+		t.Errorf("reference %+v, want the fitted mixture %+v", stored.Spec().Reference, want)
 	}
 	clamped, err := stored.With([]string{"sampler={kind: langevin, clamp: [-20, 20]}"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if spec := clamped.Spec(); spec.Mixture != nil || spec.Rungs != 6 {
-		t.Errorf("%d rungs from %+v with a clamp, want 6 from the Gaussian", spec.Rungs, spec.Mixture)
+	spec := clamped.Spec()
+	if _, isGaussian := spec.Reference.(*models.Gaussian); !isGaussian || spec.Rungs != 6 {
+		t.Errorf("%d rungs from %+v with a clamp, want 6 from the Gaussian", spec.Rungs, spec.Reference)
 	}
 }

@@ -32,7 +32,7 @@ func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regulari
 		c.Prior, c.SearchPoints, c.Seed = prior, searchPoints, seed
 		return regularise.New(c)
 	}
-	q, in, wall := m.fittedMixture(), m.coordinates, withoutBlend(m.chains.Spec).Flat
+	q, in, wall := m.fittedMixture(), m.coordinates, withoutBlend(m.chains.Spec).Wall()
 	if m.Config.CheckRecipe().Level < experiment.RecipeWall || q == nil || wall == nil || m.Data.N() == 0 { // A trained model may lack these.
 		return nil
 	}

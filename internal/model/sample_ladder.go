@@ -79,7 +79,7 @@ func (sm Sampler) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.Samp
 		cfg.Tempering.Split = 1
 	}
 	cfg.Spec.Seed = seed
-	if m.Config.Buffer.Init == "data" && (withoutBlend(cfg.Spec).Flat != nil || cfg.Spec.Domain != nil) { // Chains that start within hard cores never move.
+	if m.Config.Buffer.Init == "data" && (withoutBlend(cfg.Spec).Wall() != nil || cfg.Spec.Domain != nil) { // Chains that start within hard cores never move.
 		if rows := sm.StartingRows(); rows != nil {
 			cfg.Init, cfg.Data = "data", backend.To64(rows)
 		}

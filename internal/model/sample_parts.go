@@ -44,7 +44,7 @@ func Helper(m *Model, b *backend.Backend) sampling.Helper {
 	}
 	ladders := sampling.LadderHelper(b, m.chains.Spec, derived...)
 	if potts, ok := m.chains.Spec.Network.(*models.Pairwise); ok {
-		ladders = subfamily.Helper(potts, m.chains.Spec.SiteBase, ladders)
+		ladders = subfamily.Helper(potts, m.Discrete().base(), ladders)
 	}
 	if m.Kind() == Conditional {
 		ladders = contexts.Helper(func() (*contexts.Solver, error) { return m.Contexts().NewSolver(b, Snapshot{}) }, ladders)

@@ -122,7 +122,8 @@ func (m scalesRecipe) configure(chains *engine.TrainerConfig, stored *Constants)
 	}
 	q := m.model.Mixture.Moments()
 	m.setBase(&chains.Spec, q, &Constants{Base: &q})
-	chains.Spec.Mixture, chains.Spec.Loss.DataNoise = m.model.Mixture, m.noise.Levels.SigmaMin
+	m.useMixture(&chains.Spec)
+	chains.Spec.Loss.DataNoise = m.noise.Levels.SigmaMin
 	return nil
 }
 

@@ -94,7 +94,7 @@ func (m tableRecipe) configure(chains *engine.TrainerConfig, stored *Constants) 
 		return advice.Keyf("loss.terms", "not with model.base: mixture, whose network gets transformed rows: use gaussian or none")
 	}
 	m.setBase(&chains.Spec, m.model.Mixture.Moments(), stored)
-	chains.Spec.Mixture = m.model.Mixture
+	m.useMixture(&chains.Spec)
 	m.model.proposeFromReference(&chains.Spec)
 	if m.table.transform != nil {
 		m.table.readStates(chains)

@@ -38,7 +38,7 @@ func (m *Model) tails() tailsFitter { return tailsFitter{m, m.knownTails} }
 // apply reports whether the model is a density with a wall or a mixture as its base.
 func (tf tailsFitter) apply() bool {
 	m := tf.model
-	return m.Kind() == Plain && (withoutBlend(m.chains.Spec).Flat != nil || m.Mixture != nil && m.ellipsoid != nil) && !m.NoLaw && m.WhyNoDensity() == ""
+	return m.Kind() == Plain && (withoutBlend(m.chains.Spec).Wall() != nil || m.Mixture != nil && m.ellipsoid != nil) && !m.NoLaw && m.WhyNoDensity() == ""
 }
 
 // describe returns a model that has tails as package tails needs it: the network alone, or with a blending its blend.
@@ -58,7 +58,7 @@ func (tf tailsFitter) describe(blending *flat.Blending) tails.Model {
 		}
 		return flat.IsStructured(m.Network.(models.Energy), m.measureSpread())
 	}
-	return tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Flat, Ellipsoid: EllipsoidOf(m), IsStructured: isStructured,
+	return tails.Model{Network: spec.Network, Enclose: enclose, Wall: spec.Wall(), Ellipsoid: EllipsoidOf(m), IsStructured: isStructured,
 		Domain: m.domain, Coordinates: m.coordinates, Mixture: m.fittedMixture(), Spread: m.Gaussian, Rows: m.TrainingRows()}
 }
 

@@ -238,7 +238,7 @@ func (m *Model) readAnyWeights(path string) (*weightsFile, error) {
 	if err == nil || residues.DetectPottsFormat(path) == "" {
 		return w, err
 	}
-	if !m.Discrete().IsFamily() || m.Data.Space.Binary() || m.chains.Spec.SiteBase != nil {
+	if !m.Discrete().IsFamily() || m.Data.Space.Binary() || m.chains.Spec.Base != nil {
 		return nil, fmt.Errorf("%w; files of adabmDCA and plmc need a pairwise model of aligned sequences without a base", err)
 	}
 	potts, notes, err := residues.ReadPotts(path, m.Data.Space.Sites, m.Data.Letters)

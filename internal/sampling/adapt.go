@@ -210,7 +210,7 @@ func (t *temperer) refitSites(ctx context.Context) error {
 		}
 		frequencies = append(frequencies, n/f.rows)
 	}
-	t.cfg.Spec.SiteReference = new(models.SitesOf(space, frequencies, f.rows))
+	t.cfg.Spec.Reference = new(models.SitesOf(space, frequencies, f.rows))
 	states, err := t.sampler.Chains()
 	if err != nil {
 		return err

@@ -53,7 +53,7 @@ func TestLadderOfAlignment(t *testing.T) {
 			}
 			const rungs, ladders = 8, 8
 			cfg := engine.SamplerConfig{Tempering: tempering.Config{Rungs: rungs, Chains: ladders}.WithDefaults(),
-				Spec: engine.Spec{Network: e, Space: space, SiteReference: new(models.UniformSites(space)), Aligned: true, Rungs: rungs, Chains: ladders,
+				Spec: engine.Spec{Network: e, Space: space, Reference: new(models.UniformSites(space)), Aligned: true, Rungs: rungs, Chains: ladders,
 					Sampler: samplers.Config{Kind: "gibbs", Steps: 8}.WithDefaults(), Seed: 1}}
 			o := CheckedFromAlignment(TemperOptions{AdaptScans: 62, Scans: 256}, func() []float32 { return row })
 			got, err := Temper(t.Context(), testBackend(t, backend.Go), cfg, theta, o)

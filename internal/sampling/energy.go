@@ -508,13 +508,16 @@ func (o SampleOptions) ladder(e models.Energy) engine.SamplerConfig {
 	if d, ok := e.(models.Discrete); ok {
 		q := models.UniformSites(d.Space())
 		return engine.SamplerConfig{Tempering: o.Tempering, Init: "reference", Programs: o.Programs,
-			Spec: engine.Spec{Network: e, Space: d.Space(), SiteReference: &q, Rungs: o.Tempering.Rungs, Chains: o.Tempering.Chains, Sampler: o.Sampler, Seed: o.Seed}}
+			Spec: engine.Spec{Network: e, Space: d.Space(), Reference: &q, Rungs: o.Tempering.Rungs, Chains: o.Tempering.Chains, Sampler: o.Sampler, Seed: o.Seed}}
 	}
 	q := o.reference(e.Dim())
 	cfg := engine.SamplerConfig{Tempering: o.Tempering, Init: "reference", Programs: o.Programs,
 		Spec: engine.Spec{Network: e, Start: q, Rungs: o.Tempering.Rungs, Chains: o.Tempering.Chains, Sampler: o.Sampler, Seed: o.Seed}}
 	if o.Tempering.Path == "linear" {
-		cfg.Spec.Reference, cfg.Spec.Mixture = q, o.mixture
+		cfg.Spec.Reference = q
+	}
+	if o.mixture != nil {
+		cfg.Spec.SetMixture(o.mixture)
 	}
 	if s := &cfg.Spec.Sampler; o.mixture != nil && (s.Kind == "mala" || s.Kind == "hmc") { // one step size does not suit modes of different widths
 		s.Independent = max(1, s.Independent)

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"reflect"
 
 	"github.com/fxamacker/cbor/v2"
 
@@ -117,14 +116,14 @@ type ladderSetup struct {
 	Theta    []byte
 	Blending *flat.Blending `cbor:",omitempty"` // see [BlendingOfStage]
 
-	Rungs, Chains    int
-	Seed             uint64
-	Space            states.Space
-	Aligned          bool
-	Exchange         string
-	Reference, Start *models.Gaussian
-	SiteReference    *models.Sites
-	Sampler          samplers.Config
+	Rungs, Chains int
+	Seed          uint64
+	Space         states.Space
+	Aligned       bool
+	Exchange      string
+	Reference     *models.Gaussian // of a linear path of real states, see [engine.Spec.SetLinearPath]
+	SiteReference *models.Sites
+	Sampler       samplers.Config
 
 	Tempering           tempering.Config
 	Adapted             engine.Adapted
@@ -176,10 +175,15 @@ func borrower(ctx context.Context, cfg engine.SamplerConfig, theta []float32) (l
 	}
 	cfg = withoutRefit(cfg)
 	sp := cfg.Spec
+	sites, _ := sp.Reference.(*models.Sites)
+	var gaussian *models.Gaussian
+	if sp.Reference != nil {
+		gaussian = sp.Gaussian()
+	}
 	setup, err := cbor.Marshal(ladderSetup{
 		Network: networkName(sp.Network), Theta: engine.Bytes(theta), Blending: blendingOf(sp.Network),
 		Rungs: sp.Rungs, Chains: sp.Chains, Seed: sp.Seed, Space: sp.Space, Aligned: sp.Aligned, Exchange: sp.Exchange,
-		Reference: sp.Reference, Start: sp.Start, SiteReference: sp.SiteReference, Sampler: sp.Sampler,
+		Reference: gaussian, SiteReference: sites, Sampler: sp.Sampler,
 		Tempering: cfg.Tempering, Adapted: cfg.Start, Init: cfg.Init, Contexts: cfg.Contexts, Shards: cfg.Shards, StepsBefore: cfg.StepsBefore,
 	})
 	if err != nil {
@@ -238,17 +242,15 @@ func LadderHelper(b *backend.Backend, own engine.Spec, derived ...func(ladders i
 func (s ladderSetup) config(sp engine.Spec) engine.SamplerConfig {
 	sp.Rungs, sp.Chains, sp.Seed = s.Rungs, s.Chains, s.Seed
 	sp.Space, sp.Aligned, sp.Exchange, sp.Sampler = s.Space, s.Aligned, s.Exchange, s.Sampler
-	sp.Reference, sp.Start = ownIfEqual(sp.Reference, s.Reference), ownIfEqual(sp.Start, s.Start)
-	sp.SiteReference = ownIfEqual(sp.SiteReference, s.SiteReference)
-	return engine.SamplerConfig{Spec: sp, Tempering: s.Tempering, Start: s.Adapted, Init: s.Init, Contexts: s.Contexts, Shards: s.Shards, StepsBefore: s.StepsBefore}
-}
-
-// ownIfEqual keeps the identity of a distribution that serves as base and as reference.
-func ownIfEqual[T any](own, sent *T) *T {
-	if reflect.DeepEqual(own, sent) {
-		return own
+	switch {
+	case s.Reference != nil:
+		sp.SetLinearPath(s.Reference)
+	case s.SiteReference != nil:
+		sp.Reference = s.SiteReference
+	default:
+		sp.Reference = nil
 	}
-	return sent
+	return engine.SamplerConfig{Spec: sp, Tempering: s.Tempering, Start: s.Adapted, Init: s.Init, Contexts: s.Contexts, Shards: s.Shards, StepsBefore: s.StepsBefore}
 }
 
 // keepRows doubles the shards of a ladder that gets more rungs, as far as its ladders can be divided, so that its programs do not outgrow

@@ -1,7 +1,6 @@
 package sampling
 
 import (
-	"cmp"
 	"context"
 	"math"
 	"slices"
@@ -169,7 +168,8 @@ func (t *temperer) startingPoints(ctx context.Context, target []float32, z *temp
 			return farAndNear(rows, target, s.Dim(), cfg.Spec.Chains/2, cfg.Spec.Seed), tempering.FromData, nil
 		}
 	}
-	if cfg.Spec.Space.Discrete() || cfg.Spec.Mixture != nil && cfg.Spec.Mixture.Defensive == 0 || cfg.Tempering.Path == tempering.PathNoise {
+	mixture, _ := cfg.Spec.Initial().(*models.NormalMixture)
+	if cfg.Spec.Space.Discrete() || mixture != nil && mixture.Defensive == 0 || cfg.Tempering.Path == tempering.PathNoise {
 		return nil, "", nil
 	}
 	minima, err := searchMinima(ctx, t.backend, cfg.Spec, t.theta, target, z)
@@ -210,7 +210,7 @@ func SquaredDistance[T float32 | float64](a, b []T) (sum float64) {
 // ladder would rightly miss them. z may be nil.
 func searchMinima(ctx context.Context, b *backend.Backend, sp engine.Spec, theta, states []float32, z *tempering.LogZ) ([]float32, error) {
 	e, dim := sp.Energy(), sp.Network.Dim()
-	q := cmp.Or(sp.Reference, sp.Start, sp.Base)
+	q := sp.Gaussian()
 	if q == nil {
 		q = &models.Gaussian{Mean: make([]float64, dim), Std: slices.Repeat([]float64{1}, dim)}
 	}

@@ -152,7 +152,7 @@ func TestTrainingsMoveWhatIsPlanned(t *testing.T) {
 			if past {
 				rungs, path = 4, tempering.PathTrajectory
 			}
-			f, base, loss, noise := f, &q, "parallel_tempering_cd", tc.exchange == "noise"
+			f, base, loss, noise := f, models.Density(&q), "parallel_tempering_cd", tc.exchange == "noise"
 			if noise {
 				f, base, loss, path, tc.exchange = noisy, nil, "denoising_cd", tempering.PathNoise, "state"
 			}

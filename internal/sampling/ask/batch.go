@@ -87,10 +87,11 @@ func (l *rowLadders) plan(ctx context.Context, open []int, attempt uint32) (iter
 	if err != nil {
 		return nil, err
 	}
+	reference := cfg.Spec.Gaussian()
 	for _, i := range open {
 		if reach := l.reaches[i]; reach != nil {
 			for j, at := range c.free {
-				cfg.Spec.Reference.Std[j] = max(cfg.Spec.Reference.Std[j], reach[at])
+				reference.Std[j] = max(reference.Std[j], reach[at])
 			}
 		}
 	}
@@ -113,7 +114,7 @@ func (l *rowLadders) plan(ctx context.Context, open []int, attempt uint32) (iter
 				if err != nil {
 					return false, err
 				}
-				if reach := c.reachBeyond(cfg.Spec.Reference, row, q.gaps[k]); reach != nil {
+				if reach := c.reachBeyond(reference, row, q.gaps[k]); reach != nil {
 					l.reaches[some[k]] = reach
 					w.doubt = cmp.Or(w.doubt, "its values lie far outside of the ladders' reference, so modes may be missing: sample the row with its known cells as given")
 				}

@@ -60,7 +60,7 @@ func newClassifierMLP(m *Model, classes int) *classifierMLP {
 	n := &classifierMLP{dim: dim, classes: classes, width: min(256, max(64, 4*dim)), mean: make([]float64, dim), variance: slices.Repeat([]float64{1}, dim)}
 	if m.Ladder != nil { // as in its own network, one scale serves all coordinates: some pixels are nearly constant
 		levels := formOf(m).noisy().NoiseLevels
-		n.mean, n.sigmaMin, n.sigmaMax = m.Ladder.Spec.Reference.Mean, levels.SigmaMin, levels.SigmaMax
+		n.mean, n.sigmaMin, n.sigmaMax = m.Ladder.Spec.Gaussian().Mean, levels.SigmaMin, levels.SigmaMax
 		n.variance = slices.Repeat([]float64{0.05 * (levels.High - levels.Low) * (levels.High - levels.Low)}, dim)
 	} else if m.Spread != nil {
 		n.mean = m.Spread.Mean

@@ -86,11 +86,11 @@ func (p *Product) ladder(c *conditioned, e models.Energy, cells []Cell, ladders 
 		if e, err = c.withAxes(e.(*models.Noisy)); err != nil {
 			return cfg, err
 		}
-		q := &models.Gaussian{}
+		q, whole := &models.Gaussian{}, cfg.Spec.Gaussian()
 		for _, j := range c.free {
-			q.Mean, q.Std = append(q.Mean, cfg.Spec.Reference.Mean[j]), append(q.Std, cfg.Spec.Reference.Std[j]/p.noiseShrink())
+			q.Mean, q.Std = append(q.Mean, whole.Mean[j]), append(q.Std, whole.Std[j]/p.noiseShrink())
 		}
-		cfg.Spec.Network, cfg.Spec.Reference, cfg.Spec.Start, cfg.Start.Reference, cfg.Beside = e, q, nil, nil, nil
+		cfg.Spec.Network, cfg.Spec.Reference, cfg.Start.Reference, cfg.Beside = e, q, nil, nil
 		cfg.Spec.Chains, cfg.Tempering.Chains, cfg.Spec.Seed = ladders, ladders, seed
 		return cfg, nil
 	}
@@ -107,7 +107,7 @@ func (p *Product) ladder(c *conditioned, e models.Energy, cells []Cell, ladders 
 				q.Logs = append(q.Logs, lead.Sites.Logs[cell.At:cell.At+cell.Width]...)
 			}
 		}
-		cfg.Spec.Space, cfg.Spec.SiteReference, cfg.Tempering.Reference, kernel = d.Space(), &q, "uniform", []string{"kind=dmala", "steps=3"}
+		cfg.Spec.Space, cfg.Spec.Reference, cfg.Tempering.Reference, kernel = d.Space(), &q, "uniform", []string{"kind=dmala", "steps=3"}
 		if IsPairwise(e) {
 			kernel = []string{"kind=gibbs", "steps=2"}
 		}
@@ -116,7 +116,7 @@ func (p *Product) ladder(c *conditioned, e models.Energy, cells []Cell, ladders 
 		if box := lead.Box; box != nil {
 			q.Mean, q.Std = slices.Repeat([]float64{(box.Lo + box.Hi) / 2}, e.Dim()), slices.Repeat([]float64{(box.Hi - box.Lo) / 2}, e.Dim())
 		}
-		cfg.Spec.Reference, cfg.Spec.Start, cfg.Spec.Domain = q, q, c.bounds()
+		cfg.Spec.Reference, cfg.Spec.Domain = q, c.bounds()
 	}
 	cfg.Spec.Sampler, err = sampling.SamplerConfig(kernel)
 	return cfg, err

@@ -58,7 +58,7 @@ type proposals struct {
 func (m *Model) weighingSpec() engine.Spec {
 	spec := m.Ladder.Spec
 	if m.Corrects {
-		spec.Base, spec.ContextBase = nil, nil
+		spec.Base = nil
 	}
 	return spec
 }

@@ -28,7 +28,7 @@ func (p *problem) ladderResult(row sampling.Row, i int) Result {
 	coordinates := rng.Column(rng.Indices(p.Dim), ceilDiv(p.Dim, maxCoordinates), 0)
 	r := Result{LogZ: z.Bridge, LogZError: z.BridgeErr, Method: ByLadders, ESS: row.ESS(coordinates, false)}
 	if p.Box != nil { // The reference is normalised in all of space.
-		r.LogZ += p.Box.LogMass(*p.Ladder.Spec.Reference)
+		r.LogZ += p.Box.LogMass(*p.Ladder.Spec.Gaussian())
 	}
 	r.Doubt = row.Doubt(mixing.Context, r.ESS, r.LogZError)
 	p.describeDraws(&r, i, states)

@@ -77,7 +77,7 @@ func (p *problem) planBatches(contexts []int, attempt uint32) (iter.Seq[sampling
 	// The ladders adapt from the start, since the training's β suit its contexts and not these.
 	cfg := &b.Config
 	*cfg = engine.SamplerConfig{Spec: p.Ladder.Spec, StepsBefore: p.Ladder.StepsBefore, Init: "reference", Programs: &p.compiled}
-	cfg.Spec.Chains, cfg.Spec.Start = slots*ladders, nil
+	cfg.Spec.Chains = slots * ladders
 	b.Finish = func(slot int, row sampling.Row) (bool, error) {
 		i := b.Rows[slot]
 		p.results[i], rungs = p.ladderResult(row, i), len(row.Betas)

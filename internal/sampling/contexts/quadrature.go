@@ -7,6 +7,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/mdn"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -128,7 +129,7 @@ func (p *problem) firstGrid(i, widenings int) *grid {
 	const maxPoints = 1 << 12
 	centre, reach, finest := p.Spread.Mean, slices.Clone(p.Spread.Std), slices.Repeat([]float64{math.Inf(1)}, p.Dim)
 	floats.Scale(firstReach, reach)
-	if p.Ladder.Spec.ContextBase != nil {
+	if _, isMixture := p.Ladder.Spec.Base.(*mdn.Network); isMixture {
 		centre, reach, finest = extentOf(p.Mixture.At(p.context(i)), p.Dim)
 	}
 	floats.Scale(float64(int(1)<<widenings), reach)

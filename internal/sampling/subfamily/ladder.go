@@ -127,10 +127,13 @@ func (s *Subfamilies) temper(ctx context.Context, k int, l Lengths) (out measure
 	starts := make([]float32, startStates*space.Dim())
 	space.Expand(p.starts, starts)
 	cfg := engine.SamplerConfig{
-		Spec: engine.Spec{Network: s.family.Network, Space: space, SiteBase: s.family.Base, SiteReference: &p.reference, Cell: s.cell(k), Aligned: true,
+		Spec: engine.Spec{Network: s.family.Network, Space: space, Reference: &p.reference, Cell: s.cell(k), Aligned: true,
 			Rungs: p.rungs, Chains: ladders, Sampler: samplers.Config{Kind: "gibbs", Steps: 1}.WithDefaults(), Seed: derive(s.seed, seedLadder, k)},
 		Tempering: tempering.Config{Rungs: p.rungs, Chains: ladders, Path: "linear", Reference: "sites", Ladder: "adaptive"}.WithDefaults(),
 		Init:      "data", Data: backend.To64(starts),
+	}
+	if s.family.Base != nil {
+		cfg.Spec.Base = s.family.Base
 	}
 	shortest := min(l.Longest, int(float64(l.Scans)*max(1, lengthOfAll*math.Sqrt(s.shares[k]))))
 	o := sampling.EndedBy(sampling.Thinned(sampling.TemperOptions{AdaptScans: l.Adapt, Scans: l.Longest}), func(at engine.Standing) bool {

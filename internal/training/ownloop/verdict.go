@@ -185,7 +185,7 @@ type LogZ struct {
 // LogZ measures log Z for so many scans; 0 is the default. For a conditional model there is one for the context of each ladder.
 func (c *Chains) LogZ(ctx context.Context, scans int) ([]LogZ, error) {
 	const wallSamples, wallSamplesOfContext = 2048, 64
-	wall := c.model.Spec().Flat
+	wall := c.model.Spec().Wall()
 	samples := 0
 	if wall != nil {
 		samples = wallSamples
