@@ -24,7 +24,7 @@ type Adapted struct {
 	Rounds    int   // rounds of a [Sampler] that led here, after some of which a variational reference is fitted
 }
 
-// adapting is the part of a trainer that adapts: β, step sizes and the reference, only between two steps.
+// adapting is the part of the chains that adapts: β, step sizes and the reference, only between two steps.
 type adapting struct {
 	ladder  *tempering.Ladder
 	swaps   *tempering.Adapter   // nil for one rung; collects statistics even if the ladder is fixed
@@ -45,7 +45,7 @@ const halfLife = 5
 // many points.
 const firstRefit = 4
 
-func (t *Trainer) newAdapting() error {
+func (t *TemperedChains) newAdapting() error {
 	cfg, sp := t.cfg.Tempering, t.cfg.Spec
 	if cfg.Rungs != sp.Rungs || cfg.Chains != sp.Chains {
 		return fmt.Errorf("engine: tempering of %d rungs and %d chains, want those of the shard, %d and %d", cfg.Rungs, cfg.Chains, sp.Rungs, sp.Chains)
@@ -112,7 +112,7 @@ func (t *Trainer) newAdapting() error {
 }
 
 // Adapted returns the current state of ladder, step sizes and reference.
-func (t *Trainer) Adapted() Adapted {
+func (t *TemperedChains) Adapted() Adapted {
 	if past := t.group.past; past != nil {
 		return Adapted{Betas: past.betas(), RungSteps: past.steps(t.step)}
 	}
@@ -127,7 +127,7 @@ func (t *Trainer) Adapted() Adapted {
 }
 
 // betas returns β of every rung, [K].
-func (t *Trainer) betas() []float64 {
+func (t *TemperedChains) betas() []float64 {
 	if t.group.past != nil {
 		return t.group.past.betas()
 	}
@@ -135,13 +135,13 @@ func (t *Trainer) betas() []float64 {
 }
 
 // Ladder returns the current ladder.
-func (t *Trainer) Ladder() *tempering.Ladder { return t.adapting.ladder }
+func (t *TemperedChains) Ladder() *tempering.Ladder { return t.adapting.ladder }
 
 // StepSizes returns the step sizes of the rungs in the next scans, [K].
-func (t *Trainer) StepSizes() []float64 { return t.rungStepSizes(t.epsAt(t.step, 0)) }
+func (t *TemperedChains) StepSizes() []float64 { return t.rungStepSizes(t.epsAt(t.step, 0)) }
 
 // factors returns the adapted factors of the step sizes, [K].
-func (t *Trainer) factors() []float64 {
+func (t *TemperedChains) factors() []float64 {
 	out := slices.Clone(t.adapting.factors)
 	if t.adapting.sizes != nil {
 		for k, f := range t.adapting.sizes.Factors() {
@@ -152,13 +152,13 @@ func (t *Trainer) factors() []float64 {
 }
 
 // rungStepSizes returns the step sizes of the rungs, [K], if that of the target is eps before its adaptation.
-func (t *Trainer) rungStepSizes(eps float64) []float64 {
+func (t *TemperedChains) rungStepSizes(eps float64) []float64 {
 	sampler := t.cfg.Spec.Sampler
 	return t.adaptSizes(sampler.RungStepSizes(eps, t.betas(), inUnitsOf(sampler.Mass, t.referenceStd())), eps)
 }
 
 // referenceStd returns the standard deviations of the reference that bound the step sizes, [dim]; nil if there are none.
-func (t *Trainer) referenceStd() []float64 {
+func (t *TemperedChains) referenceStd() []float64 {
 	if t.cfg.Spec.movesInMixtureUnits() {
 		return slices.Repeat([]float64{1}, t.Dim())
 	}
@@ -166,7 +166,7 @@ func (t *Trainer) referenceStd() []float64 {
 }
 
 // adaptSizes applies the noise levels and the adapted factors to step sizes [K], in place.
-func (t *Trainer) adaptSizes(out []float64, eps float64) []float64 {
+func (t *TemperedChains) adaptSizes(out []float64, eps float64) []float64 {
 	sp := t.cfg.Spec
 	if sp.noisy() != nil { // the noise sets the narrowest direction of a rung
 		for k, sigma := range sp.sigmas(t.betas()) {
@@ -192,7 +192,7 @@ func inUnitsOf(mass samplers.Mass, std []float64) []float64 {
 }
 
 // observeSteps records the acceptance of a scan, for the step sizes.
-func (t *Trainer) observeSteps(r Result) {
+func (t *TemperedChains) observeSteps(r Result) {
 	if t.adapting.sizes == nil || t.shortSteps {
 		return
 	}
@@ -212,7 +212,7 @@ func (t *Trainer) observeSteps(r Result) {
 }
 
 // observeSwaps records the results of a scan and its sweep, for the ladder.
-func (t *Trainer) observeSwaps(r Result, swept tempering.Swept) {
+func (t *TemperedChains) observeSwaps(r Result, swept tempering.Swept) {
 	t.adapting.swaps.Observe(swept)
 	if t.cfg.Spec.noisy() != nil { // V before a swap says nothing about the state after it
 		return
@@ -225,7 +225,7 @@ func (t *Trainer) observeSwaps(r Result, swept tempering.Swept) {
 
 // adaptPoint is the point between two training steps at which ladder, step sizes and reference may change. The conservation laws are
 // also checked here.
-func (t *Trainer) adaptPoint() error {
+func (t *TemperedChains) adaptPoint() error {
 	t.adapting.points++
 	t.moveSizes()
 	if err := t.adaptScales(); err != nil {
@@ -241,7 +241,7 @@ func (t *Trainer) adaptPoint() error {
 }
 
 // moveSizes changes the step sizes according to the acceptances since the last time.
-func (t *Trainer) moveSizes() {
+func (t *TemperedChains) moveSizes() {
 	a, sp := &t.adapting, t.cfg.Spec
 	if a.sizes == nil {
 		return
@@ -254,7 +254,7 @@ func (t *Trainer) moveSizes() {
 }
 
 // adaptLadder is the part of an adaptation point that needs several rungs.
-func (t *Trainer) adaptLadder() error {
+func (t *TemperedChains) adaptLadder() error {
 	if err := t.ensemble.Check(); err != nil {
 		return err
 	}
@@ -288,7 +288,7 @@ func (t *Trainer) adaptLadder() error {
 	return nil
 }
 
-func (t *Trainer) setLadder(next *tempering.Ladder) error {
+func (t *TemperedChains) setLadder(next *tempering.Ladder) error {
 	if err := t.ensemble.SetLadder(next); err != nil {
 		return err
 	}
@@ -297,7 +297,7 @@ func (t *Trainer) setLadder(next *tempering.Ladder) error {
 }
 
 // widen sets the window of the windowed schedule from the rejection rates, if the configuration does not set it.
-func (t *Trainer) widen(rejections []float64) error {
+func (t *TemperedChains) widen(rejections []float64) error {
 	if cfg := t.cfg.Tempering; cfg.Schedule != "windowed" || cfg.Window > 0 {
 		return nil
 	}
@@ -315,7 +315,7 @@ func (t *Trainer) widen(rejections []float64) error {
 }
 
 // refit sets the variational reference to the moments of the target chains. This changes the function V, so all its statistics are dropped.
-func (t *Trainer) refit() {
+func (t *TemperedChains) refit() {
 	a := &t.adapting
 	a.reference = a.fitted.gaussian(a.reference)
 	a.fitted = moments{}
@@ -325,7 +325,7 @@ func (t *Trainer) refit() {
 }
 
 // forget drops all statistics, since they belong to another distribution. Walkers keep their direction.
-func (t *Trainer) forget() {
+func (t *TemperedChains) forget() {
 	t.adapting.swaps.Forget()
 	t.ensemble.Reset()
 	t.moves.reset()
@@ -333,7 +333,7 @@ func (t *Trainer) forget() {
 }
 
 // equalWeights gives every negative of the target rung the same weight.
-func (t *Trainer) equalWeights() {
+func (t *TemperedChains) equalWeights() {
 	sp := t.cfg.Spec
 	if !sp.Weighted {
 		return
@@ -347,7 +347,7 @@ func (t *Trainer) equalWeights() {
 
 // weigh sets the weights of the negatives after a sweep: the shares of their columns. With virtual swaps, both states of a tried pair
 // get the probability with which they would be on the target rung.
-func (t *Trainer) weigh(swept tempering.Swept) {
+func (t *TemperedChains) weigh(swept tempering.Swept) {
 	sp := t.cfg.Spec
 	if !sp.Weighted {
 		return
@@ -373,7 +373,7 @@ func (t *Trainer) weigh(swept tempering.Swept) {
 type tables struct{ eps, noise float64 }
 
 // scheduled returns the value of a sampler's schedule at a training step and a chain step of its scan.
-func (t *Trainer) scheduled(s schedules.Schedule, step, m int) float64 {
+func (t *TemperedChains) scheduled(s schedules.Schedule, step, m int) float64 {
 	if t.cfg.Spec.Loss.Compat == "torchebm" { // its sampler starts its schedules again at every call
 		return s.At(m)
 	}
@@ -381,10 +381,10 @@ func (t *Trainer) scheduled(s schedules.Schedule, step, m int) float64 {
 }
 
 // epsAt returns ε of the target rung without adaptation.
-func (t *Trainer) epsAt(step, m int) float64 { return t.scheduled(t.stepSize, step, m) }
+func (t *TemperedChains) epsAt(step, m int) float64 { return t.scheduled(t.stepSize, step, m) }
 
 // setSteps uploads β and the step sizes of a training step to the device, if they have changed.
-func (t *Trainer) setSteps(step int) error {
+func (t *TemperedChains) setSteps(step int) error {
 	sp := t.cfg.Spec
 	n := sp.Sampler.Steps
 	now := tables{t.epsAt(step, 0), t.scheduled(t.noise, step, 0)}

@@ -181,7 +181,7 @@ func TestDriftOfATrainingStep(t *testing.T) {
 		minShare := 1.1
 		for _, lr := range []float64{0, 0.05, 0.3} {
 			var err error
-			if tr.rate, err = schedules.Constant(lr).Build(); err != nil {
+			if tr.learning.rate, err = schedules.Constant(lr).Build(); err != nil {
 				t.Fatal(err)
 			}
 			drift := trainSteps(t, tr, 3).Drift

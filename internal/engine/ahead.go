@@ -24,38 +24,49 @@ func CompileSamplerAhead(b *backend.Backend, cfg SamplerConfig, theta []float32)
 	if err := s.StartAt(theta, cfg.Start, nil); err != nil {
 		return err
 	}
-	s.t.CompileAhead()
+	s.t.group.scansAhead()
 	return nil
 }
 
-// ahead starts to compile the programs of the steps from this one on.
-func (g *group) ahead(step int) {
-	if g.asked || g.counting != nil {
+// scansAhead starts to compile the programs of the scans.
+func (g *group) scansAhead() {
+	if g.asked {
 		return
 	}
 	g.asked = true
-	steps := []int{step}
-	if g.onGPU() && g.spec.matching(step) {
-		steps = append(steps, *g.spec.Loss.ContrastFrom)
-	}
 	for i, s := range g.heldShards() {
 		s.Ahead()
 		if g.onGPU() && g.spec.noisy() != nil && !g.noSwaps {
 			s.Noise().ScansAhead(g.partnerRows(i, 0))
 		}
-		if g.spec.Batch > 0 && (g.onAll || i == g.layout.Lead()) {
+	}
+}
+
+// ahead starts to compile the programs of the steps from this one on.
+func (g *learningGroup) ahead(step int) {
+	if g.prepared || g.counting != nil {
+		return
+	}
+	g.prepared = true
+	g.scansAhead()
+	steps := []int{step}
+	if g.onGPU() && g.spec.matching(step) {
+		steps = append(steps, *g.spec.Loss.ContrastFrom)
+	}
+	for i := range g.heldShards() {
+		if g.onAll || i == g.layout.Lead() {
 			for _, step := range steps {
 				g.theta.Device.Ahead(g.learningProgram(i, step))
 			}
 		}
 	}
-	if g.spec.Batch > 0 && g.Lead() {
+	if g.Lead() {
 		g.theta.PrepareAhead()
 	}
 }
 
 // learningProgram returns the program with which a shard learns in a step, with inputs that only have shapes.
-func (g *group) learningProgram(shard, step int) programs.Program {
+func (g *learningGroup) learningProgram(shard, step int) programs.Program {
 	in := g.inputs(shard, step, stepInput{})
 	switch {
 	case g.onGPU() && g.joined(step):

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 )
 
 // batches has the batch that a [Trainer] prepares while its device works. On the CPU all cores compute the step, so there is one only
@@ -74,17 +75,20 @@ func (t *Trainer) prepareBatch(step int) {
 	}()
 }
 
-// nextStarts prepares the chains for the batch of a step: it gives them its contexts, if there are any, and its rows as their starts, if they
-// start from the data.
-func (t *Trainer) nextStarts(step int) error {
+// drawForStep is [TemperedChains.draw] for the chains that will be the negatives of a step. They get the contexts of its batch, if there
+// are any, and its rows as their starts, if they start from the data.
+func (t *Trainer) drawForStep(step int, given *buffer.Plan) (Draw, buffer.Plan, error) {
 	if err := t.contextsOfStep(step); err != nil {
-		return err
+		return Draw{}, buffer.Plan{}, err
 	}
-	sp := &t.cfg.Spec
-	if !sp.FromData {
-		return nil
+	switch sp := &t.cfg.Spec; {
+	case sp.FromData:
+		return Draw{Perm: t.perm, Starts: t.starts}, buffer.Plan{}, t.batchRows(step, 0, sp.Batch, t.starts[:sp.Batch*sp.dim()])
+	case sp.rowLadders():
+		draw, plan := t.drawRows()
+		return draw, plan, nil
 	}
-	return t.batchRows(step, 0, sp.Batch, t.starts[:sp.Batch*sp.dim()])
+	return t.draw(given)
 }
 
 // batch writes the positives of a step that the shards of this process learn from.

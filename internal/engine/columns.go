@@ -6,7 +6,7 @@ import (
 )
 
 // warmUp runs Buffer.Warmup chain steps on every column, as many columns at a time as a scan has.
-func (t *Trainer) warmUp() error {
+func (t *TemperedChains) warmUp() error {
 	sp := t.cfg.Spec
 	scans := (t.cfg.Buffer.Warmup + sp.Sampler.Steps - 1) / sp.Sampler.Steps
 	// Each part of the buffer has its own rows.
@@ -27,17 +27,11 @@ func (t *Trainer) warmUp() error {
 }
 
 // parts returns the number of separate ranges of columns, each with the rows that start from it.
-func (t *Trainer) parts() int { return max(t.cfg.Layout.Split, 1) }
+func (t *TemperedChains) parts() int { return max(t.cfg.Layout.Split, 1) }
 
-// draw prepares the next scan: where the finished rows go, and which rows start. nextStarts comes first.
-func (t *Trainer) draw(given *buffer.Plan) (Draw, buffer.Plan) {
+// draw prepares the next scan: where the finished rows go, and which rows start. given has their columns; nil leaves them to the buffer.
+func (t *TemperedChains) draw(given *buffer.Plan) (Draw, buffer.Plan, error) {
 	sp := t.cfg.Spec
-	if sp.FromData {
-		return Draw{Perm: t.perm, Starts: t.starts}, buffer.Plan{}
-	}
-	if sp.rowLadders() {
-		return t.drawRows()
-	}
 	d := Draw{Perm: t.perm}
 	var next buffer.Plan
 	if given != nil {
@@ -46,7 +40,7 @@ func (t *Trainer) draw(given *buffer.Plan) (Draw, buffer.Plan) {
 		next = t.buffer.Plan(t.scan)
 	}
 	if !sp.pooled() {
-		return d, next
+		return d, next, nil
 	}
 	k, b, m, dim := sp.Rungs, sp.Chains, sp.Pool, sp.dim()
 	d.Source, d.Slots = identityPerm(k*m), make([]int32, k*b)
@@ -59,7 +53,7 @@ func (t *Trainer) draw(given *buffer.Plan) (Draw, buffer.Plan) {
 		}
 	}
 	if !sp.Mix {
-		return d, next
+		return d, next, nil
 	}
 	d.Keep, d.Add = make([]float32, k*b), make([]float32, k*b*dim)
 	for i := range d.Keep {
@@ -82,18 +76,16 @@ func (t *Trainer) draw(given *buffer.Plan) (Draw, buffer.Plan) {
 	}
 	t.fillColumns(rng.Refill, t.scan, d.Add, b, next.Fresh)
 	if t.ensemble != nil && len(fresh) > 0 {
-		if err := t.ensemble.Refill(fresh); err != nil {
-			panic(err) // the policy draws distinct columns of the pool
-		}
+		return d, next, t.ensemble.Refill(fresh)
 	}
-	return d, next
+	return d, next, nil
 }
 
 // jitter is the standard deviation of the noise that TorchEBM adds to some starts, and of its initial buffer.
 const jitter = 0.01
 
 // fillColumns draws new states for the marked columns of m, on all rungs, into rows [rungs·m·dim]; nil marks all.
-func (t *Trainer) fillColumns(purpose rng.Purpose, at uint64, rows []float32, m int, marked []bool) {
+func (t *TemperedChains) fillColumns(purpose rng.Purpose, at uint64, rows []float32, m int, marked []bool) {
 	sp := t.cfg.Spec
 	dim, usual := sp.dim(), t.startDistribution()
 	for j := range m {
@@ -108,7 +100,7 @@ func (t *Trainer) fillColumns(purpose rng.Purpose, at uint64, rows []float32, m 
 }
 
 // dataRow returns a random row of the data; pick draws a number below n.
-func (c *TrainerConfig) dataRow(pick func(n int) int, dim int) []float64 {
+func (c *ChainsConfig) dataRow(pick func(n int) int, dim int) []float64 {
 	if c.Data != nil {
 		from := pick(len(c.Data) / dim)
 		return c.Data[from*dim : (from+1)*dim]
@@ -119,4 +111,6 @@ func (c *TrainerConfig) dataRow(pick func(n int) int, dim int) []float64 {
 }
 
 // ring reports whether the replay buffer is TorchEBM's: a ring, first filled near the origin.
-func (t *Trainer) ring() bool { return t.cfg.Spec.Loss.Compat == "torchebm" && t.cfg.Spec.pooled() }
+func (t *TemperedChains) ring() bool {
+	return t.cfg.Spec.Loss.Compat == "torchebm" && t.cfg.Spec.pooled()
+}

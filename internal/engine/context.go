@@ -59,12 +59,8 @@ func (s Spec) rowLadders() bool { return s.Context > 0 && s.pooled() }
 
 // checkContexts checks that a trainer has the source of contexts that its spec needs.
 func (c *TrainerConfig) checkContexts() error {
-	switch sp := c.Spec; {
-	case sp.Context == 0:
-	case sp.Batch > 0 && (c.Contexts == nil || sp.rowLadders() && c.Schedule == nil):
+	if sp := c.Spec; sp.Context > 0 && (c.Contexts == nil || sp.rowLadders() && c.Schedule == nil) {
 		return errors.New("engine: a conditional training needs Contexts, and with a replay buffer a Schedule")
-	case sp.Batch == 0 && sp.pooled():
-		return errors.New("engine: conditional chains without a training keep their contexts, want no replay buffer")
 	}
 	return nil
 }
@@ -78,8 +74,8 @@ func (g *group) setContexts(x []float32) {
 	}
 }
 
-// contextsOfPart returns the contexts of the rows that shard i learns from, padded like these, see [group.part]; nil before the first step.
-func (g *group) contextsOfPart(i int) []float32 {
+// contextsOfPart returns the contexts of the rows that shard i learns from, padded like these, see [learningGroup.part]; nil before the first step.
+func (g *learningGroup) contextsOfPart(i int) []float32 {
 	if !g.onAll || g.rowContexts == nil {
 		return g.rowContexts
 	}
@@ -89,10 +85,10 @@ func (g *group) contextsOfPart(i int) []float32 {
 	return slices.Concat(g.rowContexts[from*width:to*width], padding)
 }
 
-// contextsOfStep gives the ladders the contexts of the batch of a step, unless they have them. It does nothing outside a conditional training.
+// contextsOfStep gives the ladders the contexts of the batch of a step, unless they have them. It does nothing without a context.
 func (t *Trainer) contextsOfStep(step int) error {
 	sp := t.cfg.Spec
-	if sp.Context == 0 || sp.Batch == 0 || t.contextStep == step {
+	if sp.Context == 0 || t.contextStep == step {
 		return nil
 	}
 	x := make([]float32, sp.Batch*sp.Context)
@@ -106,7 +102,7 @@ func (t *Trainer) contextsOfStep(step int) error {
 
 // startConditional starts the chains of a conditional energy; rows has room for the states of all columns. In a training, a ladder gets its
 // states when its row is first in a batch.
-func (t *Trainer) startConditional(theta, rows []float32) error {
+func (t *TemperedChains) startConditional(theta, rows []float32) error {
 	if sp := t.cfg.Spec; sp.Batch == 0 {
 		if t.group.contexts == nil {
 			return errors.New("engine: the energy is conditional, and its chains have no contexts: want one for each ladder")
@@ -117,7 +113,7 @@ func (t *Trainer) startConditional(theta, rows []float32) error {
 	return err
 }
 
-// drawRows is [Trainer.draw] for a buffer with a ladder for each row: the columns are those of the batch whose contexts the ladders have.
+// drawRows is [TemperedChains.draw] for a buffer with a ladder for each row: the columns are those of the batch whose contexts the ladders have.
 func (t *Trainer) drawRows() (Draw, buffer.Plan) {
 	sp := t.cfg.Spec
 	slots, rows := t.cfg.Schedule.Batch(t.cfg.batchNumber(t.contextStep))
@@ -142,7 +138,7 @@ func (t *Trainer) drawRows() (Draw, buffer.Plan) {
 
 // columnStart returns the function that draws the first states of ladder j: from the mixture at its context, if there is one and chains
 // start at the reference, and otherwise usual.
-func (t *Trainer) columnStart(j int, usual startFunc) startFunc {
+func (t *TemperedChains) columnStart(j int, usual startFunc) startFunc {
 	sp := t.cfg.Spec
 	if sp.contextMixture() == nil || t.cfg.Buffer.Init != "reference" {
 		return usual
@@ -157,7 +153,7 @@ func (t *Trainer) columnStart(j int, usual startFunc) startFunc {
 }
 
 // mixtureAt returns [Spec.contextMixture] at the context of ladder j, which is computed once for each set of contexts.
-func (t *Trainer) mixtureAt(j int) *mdn.Mixture {
+func (t *TemperedChains) mixtureAt(j int) *mdn.Mixture {
 	sp, g := t.cfg.Spec, t.group
 	if g.mixtures == nil {
 		g.mixtures = make([]*mdn.Mixture, sp.Chains)
@@ -192,11 +188,11 @@ func (g *group) refillRows(d Draw, draws []explore.Draw) error {
 	return nil
 }
 
-// ownersTensor is the name in a cut of [Trainer.owners].
+// ownersTensor is the name in a cut of [TemperedChains.owners].
 const ownersTensor = "column_row"
 
 // restoreOwners reads which row has each slot.
-func (t *Trainer) restoreOwners(chains []checkpoint.Tensor) error {
+func (t *TemperedChains) restoreOwners(chains []checkpoint.Tensor) error {
 	if !t.cfg.Spec.rowLadders() {
 		return nil
 	}

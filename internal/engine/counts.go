@@ -33,7 +33,7 @@ func newCounting(b *backend.Backend, cfg TrainerConfig, places int) *counting {
 }
 
 // learnCounts computes the part of shard i in a step: its gradient if several are combined, or else the whole optimizer step.
-func (g *group) learnCounts(i, step int, lr float64, in stepInput) (_ []float32, err error) {
+func (g *learningGroup) learnCounts(i, step int, lr float64, in stepInput) (_ []float32, err error) {
 	var negatives []uint8
 	if g.alone {
 		negatives = g.shards[i].Indices(in.chosen)
@@ -51,7 +51,7 @@ func (g *group) learnCounts(i, step int, lr float64, in stepInput) (_ []float32,
 }
 
 // countedData returns the frequencies in the part of a batch that shard i learns from.
-func (g *group) countedData(i, step int, weights []float32) (*potts.Counts, error) {
+func (g *learningGroup) countedData(i, step int, weights []float32) (*potts.Counts, error) {
 	kept, space := g.counting.kept, g.spec.Space
 	if kept != nil {
 		if kept[i] != nil {
@@ -80,18 +80,28 @@ func (g *group) countedData(i, step int, weights []float32) (*potts.Counts, erro
 	return counts, nil
 }
 
-// FreeTables returns the memory that a large pairwise model of categories needs only during steps and scans, since another sampler may
-// come next. No result changes.
-func (t *Trainer) FreeTables() {
-	const large = 32 << 20 // bytes that are worth a garbage collection
-	if spec := t.cfg.Spec; !spec.explored().Indexed(t.theta.Device.Backend) || spec.Cell != nil || potts.TableBytes(spec.Space) < large {
+// FreeTables returns the memory that a large pairwise model of categories needs only during scans, since another sampler may come next.
+// No result changes.
+func (t *TemperedChains) FreeTables() {
+	if !t.hasLargeTables() {
 		return
 	}
 	for _, s := range t.group.heldShards() {
 		s.FreeTables()
 	}
-	if c := t.group.counting; c != nil {
+	hostmem.Release()
+}
+
+// FreeTables also returns the memory of the counted data.
+func (t *Trainer) FreeTables() {
+	if c := t.group.counting; c != nil && t.hasLargeTables() {
 		clear(c.kept)
 	}
-	hostmem.Release()
+	t.TemperedChains.FreeTables()
+}
+
+func (t *TemperedChains) hasLargeTables() bool {
+	const large = 32 << 20 // bytes that are worth a garbage collection
+	spec := t.cfg.Spec
+	return spec.explored().Indexed(t.theta.Device.Backend) && spec.Cell == nil && potts.TableBytes(spec.Space) >= large
 }

@@ -14,9 +14,31 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// Cut takes a consistent snapshot of the training: parameters, optimizer, chains with the pending sweep applied, walkers,
-// replay buffer. It first checks the conservation laws, and returns an error if they are broken.
+// Cut takes a consistent snapshot of the training: that of its chains, with the optimizer's state and the facts of the data.
 func (t *Trainer) Cut() (checkpoint.Cut, error) {
+	var pace *cuts.Pace
+	if p := t.learning.pace.now; p != (cuts.Pace{Factor: 1}) {
+		pace = &p
+	}
+	cut, err := t.cutWith(pace)
+	if err == nil {
+		err = t.learning.addDelayed(cut.Files)
+	}
+	if err != nil {
+		return checkpoint.Cut{}, err
+	}
+	if err := addFacts(cut.Files, t.cfg.Facts, t.cfg.Group); err != nil {
+		return checkpoint.Cut{}, fmt.Errorf("engine: cut at step %d: %w", t.step, err)
+	}
+	return cut, nil
+}
+
+// Cut takes a consistent snapshot: parameters, chains with the pending sweep applied, walkers, replay buffer and adaptation. It first
+// checks the conservation laws, and returns an error if they are broken.
+func (t *TemperedChains) Cut() (checkpoint.Cut, error) { return t.cutWith(nil) }
+
+// cutWith is Cut with the pace of a training, which may be nil.
+func (t *TemperedChains) cutWith(pace *cuts.Pace) (checkpoint.Cut, error) {
 	if t.perm == nil {
 		return checkpoint.Cut{}, ErrNotStarted
 	}
@@ -36,7 +58,7 @@ func (t *Trainer) Cut() (checkpoint.Cut, error) {
 		return checkpoint.Cut{}, fmt.Errorf("engine: cut at step %d: %w", t.step, err)
 	}
 	sp := t.cfg.Spec
-	meta := cuts.Meta{Seed: sp.Seed, Step: t.step, Scan: t.scan, Rungs: sp.Rungs, Chains: sp.Chains, Pool: sp.Pool, Dim: sp.dim(), Space: sp.Space}
+	meta := cuts.Meta{Seed: sp.Seed, Step: t.step, Scan: t.scan, Rungs: sp.Rungs, Chains: sp.Chains, Pool: sp.Pool, Dim: sp.dim(), Space: sp.Space, Pace: pace}
 	live, err := cuts.WriteStates("live", sp.Space, rng.Rows(st.Live, sp.dim(), t.perm), sp.dim())
 	if err != nil {
 		return fail(err)
@@ -79,18 +101,9 @@ func (t *Trainer) Cut() (checkpoint.Cut, error) {
 		e.Accept = slices.Clone(e.Accept)
 		meta.Explored = &e
 	}
-	if p := t.pace.now; p != (cuts.Pace{Factor: 1}) {
-		meta.Pace = &p
-	}
 	files := t.theta.Files(st.weights())
-	if err := t.addDelayed(files); err != nil {
-		return checkpoint.Cut{}, err
-	}
 	add(writePast(files, st.Past)...)
 	files["chains"] = chains
-	if err := addFacts(files, t.cfg.Facts, t.cfg.Group); err != nil {
-		return fail(err)
-	}
 	raw, err := json.Marshal(meta)
 	if err != nil {
 		return checkpoint.Cut{}, err
@@ -112,9 +125,27 @@ func addFacts(files map[string][]checkpoint.Tensor, facts func() ([]checkpoint.T
 
 // Restore sets the trainer to the state of a cut.
 func (t *Trainer) Restore(cut *checkpoint.Cut) error {
-	fail := func(err error) error { return fmt.Errorf("engine: restore the cut of step %d: %w", cut.Step, err) }
 	var meta cuts.Meta
-	if err := json.Unmarshal(cut.Meta, &meta); err != nil {
+	if err := t.restore(cut, &meta); err != nil {
+		return err
+	}
+	if err := t.learning.restoreDelayed(cut); err != nil {
+		return fmt.Errorf("engine: restore the cut of step %d: %w", cut.Step, err)
+	}
+	t.forgetSteps()
+	if pace := &t.learning.pace; meta.Pace != nil && pace.minShare > 0 {
+		pace.now = *meta.Pace
+	}
+	return nil
+}
+
+// Restore sets the chains and their weights to the state of a cut.
+func (t *TemperedChains) Restore(cut *checkpoint.Cut) error { return t.restore(cut, &cuts.Meta{}) }
+
+// restore is Restore, and writes the description of the cut to meta.
+func (t *TemperedChains) restore(cut *checkpoint.Cut, meta *cuts.Meta) error {
+	fail := func(err error) error { return fmt.Errorf("engine: restore the cut of step %d: %w", cut.Step, err) }
+	if err := json.Unmarshal(cut.Meta, meta); err != nil {
 		return fail(err)
 	}
 	sp := t.cfg.Spec
@@ -133,9 +164,6 @@ func (t *Trainer) Restore(cut *checkpoint.Cut) error {
 	chains := cut.Files["chains"]
 	weights, err := t.theta.ReadFilesFor(cut, t.group.Lead())
 	if err != nil {
-		return fail(err)
-	}
-	if err := t.restoreDelayed(cut); err != nil {
 		return fail(err)
 	}
 	st := stateOf(weights, nil, nil)
@@ -166,7 +194,7 @@ func (t *Trainer) Restore(cut *checkpoint.Cut) error {
 		return fail(err)
 	}
 	// This must be first, since a new window drops the information which pairs have swapped.
-	if err := t.restoreAdaptation(chains, meta); err != nil {
+	if err := t.restoreAdaptation(chains, *meta); err != nil {
 		return fail(err)
 	}
 	if t.ensemble != nil {
@@ -190,11 +218,7 @@ func (t *Trainer) Restore(cut *checkpoint.Cut) error {
 	if e := meta.Explored; e != nil && len(e.Accept) == sp.Rungs {
 		t.explored = *e
 	}
-	t.pace = newPace(sp.Optimizer, t.cfg.MaxScans-t.cfg.Tempering.Scans)
-	if meta.Pace != nil && t.pace.minShare > 0 {
-		t.pace.now = *meta.Pace
-	}
-	t.step, t.scan, t.plan, t.contextStep = meta.Step, meta.Scan, plan, -1
+	t.step, t.scan, t.plan = meta.Step, meta.Scan, plan
 	t.perm = identityPerm(sp.rows())
 	if !meta.BoundedSteps {
 		t.convertEarlierSizes()
@@ -216,8 +240,8 @@ type adaptation struct {
 	weights            []float32 // of the negatives
 }
 
-// arrays returns the arrays of an adaptation that a cut of this training has.
-func (t *Trainer) arrays(a *adaptation) []cuts.Array {
+// arrays returns the arrays of an adaptation that a cut of these chains has.
+func (t *TemperedChains) arrays(a *adaptation) []cuts.Array {
 	out := []cuts.Array{cuts.Named("betas", &a.betas)}
 	if t.adapting.swaps != nil {
 		out = append(append(out, cuts.Swaps(&a.swaps)...), cuts.Named("energy_products", &a.products), cuts.Named("energies", &a.energies))
@@ -239,7 +263,7 @@ func (t *Trainer) arrays(a *adaptation) []cuts.Array {
 }
 
 // adapted returns the arrays of the adaptation, and writes the rest to meta.
-func (t *Trainer) adapted(meta *cuts.Meta) []cuts.Array {
+func (t *TemperedChains) adapted(meta *cuts.Meta) []cuts.Array {
 	a := &t.adapting
 	meta.Points, meta.RefitAt, meta.Fitted = a.points, a.refitAt, a.fitted.n
 	meta.BoundedSteps = t.findEarlierRatios() != nil
@@ -263,7 +287,7 @@ func (t *Trainer) adapted(meta *cuts.Meta) []cuts.Array {
 }
 
 // restoreAdaptation is the inverse of adapted.
-func (t *Trainer) restoreAdaptation(chains []checkpoint.Tensor, meta cuts.Meta) error {
+func (t *TemperedChains) restoreAdaptation(chains []checkpoint.Tensor, meta cuts.Meta) error {
 	a, sp := &t.adapting, t.cfg.Spec
 	var in adaptation
 	if err := cuts.Read(chains, t.arrays(&in)...); err != nil {
@@ -327,8 +351,9 @@ func (t *Trainer) restoreAdaptation(chains []checkpoint.Tensor, meta cuts.Meta) 
 }
 
 // Digest returns the SHA-256 of the content that a cut would have now.
-func (t *Trainer) Digest() (string, error) {
-	cut, err := t.Cut()
+func (t *Trainer) Digest() (string, error) { return digestOf(t.Cut()) }
+
+func digestOf(cut checkpoint.Cut, err error) (string, error) {
 	if err != nil {
 		return "", err
 	}

@@ -104,8 +104,7 @@ func NewDataTrainer(b *backend.Backend, cfg DataConfig) (*DataTrainer, error) {
 	if err := t.place(); err != nil {
 		return nil, err
 	}
-	shards := newShardGroup(t.cfg.Layout, cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync)
-	shards.rounded = newAllReduce(shards.sync, cfg.Averaging)
+	shards := newShardGroup(t.cfg.Layout, cfg.Group, cfg.Local, cfg.Mesh)
 	c := learn.Config{Network: cfg.Network, Base: cfg.Base, Loss: cfg.Loss, Optimizer: cfg.Optimizer, Seed: cfg.Seed,
 		Whitening: cfg.Whitening, Regularisation: cfg.Regularisation, Frame: cfg.Frame}
 	t.needs = cfg.Loss.Needs(cfg.Batch/len(shards.places), cfg.Network.Dim())
@@ -124,7 +123,7 @@ func NewDataTrainer(b *backend.Backend, cfg DataConfig) (*DataTrainer, error) {
 		return nil, fmt.Errorf("engine: %d labels, want a field that knows as many", cfg.Classes)
 	}
 	var err error
-	t.learning, err = newLearning(b, c, cfg.Programs, shards, cfg.Batch)
+	t.learning, err = newLearning(newParameters(b, c, cfg.Programs, shards, cfg.Batch), cfg.Sync, cfg.Averaging)
 	return t, err
 }
 

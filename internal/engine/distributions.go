@@ -169,7 +169,7 @@ func unnormalised(q models.Gaussian, x []float32, sum float64) float64 {
 }
 
 // reference returns the reference that is in use, which differs from that of the Spec if it is variational.
-func (t *Trainer) reference() models.Density {
+func (t *TemperedChains) reference() models.Density {
 	if t.cfg.Spec.Variational {
 		return &t.adapting.reference
 	}
@@ -177,7 +177,7 @@ func (t *Trainer) reference() models.Density {
 }
 
 // logReferences returns log q at a state of each ladder, [chains].
-func (t *Trainer) logReferences(rows []float32) (out []float64) {
+func (t *TemperedChains) logReferences(rows []float32) (out []float64) {
 	switch q := t.reference().(type) {
 	case *mdn.Network:
 		for y := range slices.Chunk(rows, t.Dim()) {

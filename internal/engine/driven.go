@@ -7,11 +7,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
-	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
 // This file has the chains of a training whose loss and optimizer are elsewhere, such as in a loop of PyTorch. They make the scans and the
@@ -19,7 +17,7 @@ import (
 
 // driven is the result of [NewDriven]. It is not safe for concurrent use, except for ScanShard.
 type driven struct {
-	t *Trainer
+	t *TemperedChains
 	// starts has the states from which some ladders begin their next scan, [rungs·n·dim]; nil for none.
 	starts []float32
 	// changed has for each chain the step, counted from 1, before which the caller last changed its state or its context, or at which it
@@ -31,7 +29,7 @@ type driven struct {
 
 // NewDriven returns the chains of a training without its data and its optimizer. It serves kelvin.Chains of the Python package: the methods
 // of its result are not part of this package's API, and may change.
-func NewDriven(b *backend.Backend, cfg TrainerConfig) (*driven, error) {
+func NewDriven(b *backend.Backend, cfg ChainsConfig) (*driven, error) {
 	sp := &cfg.Spec
 	if sp.FromData || sp.Past || sp.Virtual || sp.noisy() != nil {
 		return nil, errors.New("engine: driven chains: want persistent chains on a ladder of temperatures, without virtual swaps")
@@ -40,16 +38,14 @@ func NewDriven(b *backend.Backend, cfg TrainerConfig) (*driven, error) {
 	if !pooled {
 		cfg.Buffer.Reinit = 0
 	}
-	sp.Pool, sp.Mix, sp.Batch, sp.Weighted, sp.WeightedRows = sp.Chains, false, 0, false, false
-	sp.Optimizer = learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0)}
-	cfg.PositiveStates, cfg.PositiveLabels, cfg.Facts, cfg.GradientOn = nil, nil, nil, ""
+	sp.Pool, sp.Mix = sp.Chains, false
 	cfg.Layout.Groups, cfg.driven = cfg.Group+1, true
-	t, err := NewTrainer(b, cfg)
+	t, err := NewTemperedChains(b, cfg)
 	if err != nil {
 		return nil, err
 	}
 	d := &driven{t: t, changed: make([]int32, sp.rows())}
-	t.beforeScan = d.prepare
+	t.nextDraw = d.draw
 	if pooled { // The shards get no buffer, so that replicas can make their scans without it.
 		t.cfg.Spec.Pool, t.cfg.Spec.Mix, t.group.stored = pool, true, new([]float32)
 		d.changedStored = make([]int32, sp.Rungs*pool)
@@ -57,8 +53,8 @@ func NewDriven(b *backend.Backend, cfg TrainerConfig) (*driven, error) {
 	return d, nil
 }
 
-// Trainer returns the trainer of the chains, for questions about them and their weights. It must make no step.
-func (d *driven) Trainer() *Trainer { return d.t }
+// Chains returns the chains, for questions about them and their weights. The caller must not move them.
+func (d *driven) Chains() *TemperedChains { return d.t }
 
 // Start draws the first states, and makes the first scans. contexts is nil unless the energy is conditional, [chains·context].
 func (d *driven) Start(theta, contexts []float32) error {
@@ -68,7 +64,7 @@ func (d *driven) Start(theta, contexts []float32) error {
 	return d.t.StartAt(theta)
 }
 
-// setWeights replaces the weights. Unlike [Trainer.SetTheta] it lets the next step measure how far they have moved the distributions.
+// setWeights replaces the weights. Unlike [TemperedChains.SetTheta] it lets the next step measure how far they have moved the distributions.
 func (d *driven) setWeights(theta []float32) { d.t.group.SetTheta(theta) }
 
 // Step makes the scans of one training step, and adapts if that is due. The first ladders begin at starts, [rungs·n·dim], and get contexts,

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
+	"github.com/kelvin-ebm/kelvin/pkg/buffer"
 )
 
 // This file changes the states of driven chains between their scans, and tracks which of them are no longer in equilibrium for that reason.
@@ -11,7 +12,7 @@ import (
 // States returns the states of every rung after the pending sweep, [rungs·chains·dim].
 func (d *driven) States() ([]float32, error) {
 	d.seen = true
-	return (&Sampler{t: d.t}).Chains()
+	return d.t.States()
 }
 
 // SetStates replaces the states that States returns.
@@ -76,9 +77,13 @@ func (d *driven) setContexts(x []float32) {
 	d.t.group.setContexts(all)
 }
 
-// prepare does on the host what a draw asks of the replay buffer, and applies the caller's starts. It returns the rest of the draw.
-func (d *driven) prepare(draw Draw) (Draw, error) {
+// draw does on the host what [TemperedChains.draw] asks of the replay buffer, and applies the caller's starts. It returns the rest.
+func (d *driven) draw(given *buffer.Plan) (Draw, buffer.Plan, error) {
 	t := d.t
+	draw, plan, err := t.draw(given)
+	if err != nil {
+		return Draw{}, plan, err
+	}
 	changed := rng.Rows(d.changed, 1, t.perm)
 	if d.startsReplaceAll() {
 		changed = slices.Repeat([]int32{int32(t.step + 1)}, len(changed))
@@ -87,7 +92,7 @@ func (d *driven) prepare(draw Draw) (Draw, error) {
 	} else if t.group.stored != nil || d.starts != nil {
 		rows, err := d.States()
 		if err != nil {
-			return Draw{}, err
+			return Draw{}, plan, err
 		}
 		if t.group.stored != nil {
 			turn(draw, *t.group.stored, rows, t.Dim())
@@ -99,7 +104,7 @@ func (d *driven) prepare(draw Draw) (Draw, error) {
 	}
 	clear(changed[:t.cfg.Spec.drawn()])
 	d.changed, d.starts, d.seen = changed, nil, false
-	return Draw{Perm: t.perm}, nil
+	return Draw{Perm: t.perm}, plan, nil
 }
 
 // turn writes rows of width numbers back to the replay buffer, and replaces them by the next columns; see [explore.Draw].

@@ -11,7 +11,7 @@ import (
 
 func newDriven(t *testing.T, b *backend.Backend, cfg TrainerConfig) *driven {
 	t.Helper()
-	d := must[*driven](t)(NewDriven(b, cfg))
+	d := must[*driven](t)(NewDriven(b, cfg.ChainsConfig))
 	t.Cleanup(d.t.Close)
 	return d
 }

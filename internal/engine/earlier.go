@@ -12,7 +12,7 @@ import (
 // and the mass, and adapted their factors to that.
 
 // findEarlierRatios returns the step sizes of those versions divided by today's, [K]; nil if they are equal.
-func (t *Trainer) findEarlierRatios() []float64 {
+func (t *TemperedChains) findEarlierRatios() []float64 {
 	eps := t.epsAt(t.step, 0)
 	earlier := t.cfg.Spec.Sampler.RungStepSizes(eps, t.betas(), t.referenceStd())
 	for k, size := range earlier {
@@ -26,7 +26,7 @@ func (t *Trainer) findEarlierRatios() []float64 {
 }
 
 // convertEarlierSizes changes the factors of a restored cut, so that its adapted step sizes stay. Fixed ones follow today's rule.
-func (t *Trainer) convertEarlierSizes() {
+func (t *TemperedChains) convertEarlierSizes() {
 	if ratios := t.findEarlierRatios(); ratios != nil && t.adapting.sizes != nil {
 		t.adapting.sizes.Scale(ratios)
 	}

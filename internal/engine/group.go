@@ -32,30 +32,22 @@ type State struct {
 // They must agree on the energies, which all of them get through the mesh. Chains are numbered over the group, k·B + b, as if there were
 // only one shard.
 type group struct {
-	*learning
+	*parameters
 	positions
-	spec    Spec
-	shards  []*explore.Chains // one for each place; nil for shards in other processes
-	onAll   bool              // every shard computes a part of the gradient
-	trained uint64            // the last call that made an optimizer step
-	asked   bool              // the programs that are needed first have been requested
-	noSwaps bool              // see [tempering.Config.NoSwaps]
-	joining bool              // the program of whole steps has been requested
-
-	sameBatch bool            // every step learns from the first batch, see [TrainerConfig.SameRows]
-	resident  []residentBatch // for each place
-	counting  *counting       // nil if programs compute the steps
-	early     earlyGradient
+	spec     Spec
+	shards   []*explore.Chains // one for each place; nil for shards in other processes
+	trained  uint64            // the last call that made an optimizer step
+	asked    bool              // the programs of the scans have been requested
+	noSwaps  bool              // see [tempering.Config.NoSwaps]
+	sharesV0 bool              // all processes need V0, not only the lead
+	early    earlyGradient
 
 	betas, steps []float32   // of the rungs; their σ in place of β if they are noise levels
 	past         *pastModels // nil if all rungs have the current parameters
 	agreed       agreement
 
-	classes func(step int) []int32 // the labels of the positives; nil if neither the energy nor the loss takes them
-
-	contexts    []float32      // of the ladders in the next scan, [B·Context]; nil without a context
-	rowContexts []float32      // of the batch that the next step learns from
-	mixtures    []*mdn.Mixture // see [Trainer.mixtureAt]
+	contexts []float32      // of the ladders in the next scan, [B·Context]; nil without a context
+	mixtures []*mdn.Mixture // see [TemperedChains.mixtureAt]
 
 	stored *[]float32 // the replay buffer of driven chains, which is on the host, [K·M·dim]; nil for others
 	// scanElsewhere makes the scan of a shard of driven chains in another process; nil makes it here.
@@ -63,7 +55,7 @@ type group struct {
 }
 
 // newGroup creates the local shards of the configuration. Programs are compiled at their first call.
-func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
+func newGroup(b *backend.Backend, cfg ChainsConfig) (*group, error) {
 	spec, layout := cfg.Spec, cfg.Layout
 	if err := spec.validate(); err != nil {
 		return nil, fmt.Errorf("engine: shard: %w", err)
@@ -83,8 +75,6 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		return nil, fmt.Errorf("engine: group: layout of %d rungs and %d chains, want %d and %d", layout.Rungs, layout.Chains, spec.Rungs, spec.Chains)
 	case several && spec.Sampler.Mass.Adapts():
 		return nil, errors.New("engine: group: sampler.mass: adapt needs all rungs and ladders on one shard: use placement ladder and split 1")
-	case cfg.GradientOn == "all" && spec.Objective != nil && !spec.Objective.Needs(spec.Batch, spec.dim()).Weighted:
-		return nil, errors.New("engine: group: gradient on all shards: want a loss whose Needs are Weighted")
 	case spec.Past && layout.Placement != "rung":
 		return nil, errors.New("engine: group: rungs with models of their own need placement rung")
 	case spec.Cell != nil && (!spec.explored().Indexed(b) || spec.Reference == nil || spec.Rungs < 2 || spec.Batch > 0 || spec.byLabel()):
@@ -92,8 +82,7 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 	case spec.Pool%layout.Split != 0:
 		return nil, fmt.Errorf("engine: group: a replay buffer of %d columns, want a multiple of split, %d", spec.Pool, layout.Split)
 	}
-	p := newShardGroup(layout, cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync)
-	p.rounded = newAllReduce(p.sync, cfg.Averaging)
+	p := newShardGroup(layout, cfg.Group, cfg.Local, cfg.Mesh)
 	if !several {
 		p.places[0].ID = spec.Shard
 	}
@@ -101,31 +90,21 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 	if err != nil {
 		return nil, err
 	}
-	l, err := newLearning(b, spec.learning(), cfg.Programs, p, spec.Batch)
-	if err != nil {
-		return nil, err
-	}
+	g := &group{parameters: newParameters(b, spec.learning(), cfg.Programs, p, spec.Batch), positions: newPositions(spec, p.places, layout.Split),
+		spec: spec, noSwaps: cfg.Tempering.NoSwaps && spec.noisy() != nil}
 	if cfg.driven {
-		l.theta.Device = l.theta.Device.Training(true)
+		g.theta.Device = g.theta.Device.Training(true)
 	}
-	g := &group{learning: l, positions: newPositions(spec, p.places, layout.Split), spec: spec, onAll: cfg.GradientOn == "all" && several,
-		noSwaps: cfg.Tempering.NoSwaps && spec.noisy() != nil}
-	g.sameBatch, g.resident = cfg.SameRows && g.onGPU() && spec.Loss.DataNoise == 0 && !spec.FromData && spec.Context == 0, make([]residentBatch, len(p.places))
-	if labels := cfg.PositiveLabels; labels != nil {
-		g.classes = func(step int) []int32 { return labels(cfg.batchNumber(step)) }
-	}
-	g.counting = newCounting(b, cfg, len(p.places))
 	if spec.Past {
-		g.unshared = g.counting != nil && !slices.Contains(p.held, false)
-		unused := thetaTensor(make([]float32, l.theta.Size))
-		g.past = newPastModels(spec.Rungs, onChains(b, l.programs, spec, unused).Training(spec.Batch > 0))
+		unused := thetaTensor(make([]float32, g.theta.Size))
+		g.past = newPastModels(spec.Rungs, onChains(b, g.programs, spec, unused).Training(spec.Batch > 0))
 		backend.Release(unused)
 	}
 	for i, place := range p.places {
 		var chains *explore.Chains
 		if p.held[i] {
 			chains = g.newChains(place, spec.Pool/layout.Split)
-			chains.StatesStay = cfg.driven || g.keepsStatesOnDevice() // Driven chains read only their negatives.
+			chains.StatesStay = cfg.driven // Driven chains read only their negatives.
 		}
 		g.shards = append(g.shards, chains)
 	}
@@ -133,13 +112,6 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		g.setReference(*spec.Gaussian())
 	}
 	return g, nil
-}
-
-// keepsStatesOnDevice reports whether the scans should not bring their states to the host. One shard learns from them on its device. On noise
-// levels the host reads them once in a step, which only for small ones takes longer than bringing them and their candidates in every scan.
-func (g *group) keepsStatesOnDevice() bool {
-	const maxSmall = 1 << 16
-	return g.spec.Batch > 0 && g.alone && (g.spec.noisy() == nil || g.spec.rows()*g.spec.dim() > maxSmall)
 }
 
 // newChains returns the chains of a place, with the given number of columns of the replay buffer.
@@ -168,12 +140,9 @@ func (g *group) Close() {
 	for _, s := range g.heldShards() {
 		s.Close()
 	}
-	for _, r := range g.resident {
-		backend.Release(r.rows, r.weights)
-	}
 	g.early.sent.release()
 	g.past.close()
-	g.learning.close()
+	g.parameters.close()
 }
 
 // NewState returns the state at the start of a training: given weights, chains in live [rows·dim] and pool.

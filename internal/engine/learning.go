@@ -9,149 +9,35 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/internal/engine/averaging"
 	"github.com/kelvin-ebm/kelvin/internal/engine/collective"
-	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
-// learning has the common parts of all trainers: the parameters with their optimizer, and the shards that learn together.
+// learning makes the optimizer steps of a trainer, with the shards that learn together.
 type learning struct {
-	shardGroup
-	theta *learn.Descent // the optimizer's state is in the process that holds the lead shard
-	rate  schedules.Schedule
-	pace  pace
-	step  int
+	*parameters
+	rate schedules.Schedule
+	pace pace
 	// unshared says that this process has all shards, and spares the copies of the parameters that others would need.
 	unshared bool
-
-	programs *Programs
-	own      bool // the trainer closes them
 }
 
-// newLearning returns the common parts of a trainer. batch is the rows of a step; 0 for a trainer that only samples, whose programs are
-// float32 on every backend.
-func newLearning(b *backend.Backend, c learn.Config, shared *Programs, p shardGroup, batch int) (_ *learning, err error) {
-	l := &learning{shardGroup: p, programs: shared, own: shared == nil}
-	if p.delays() && c.Optimizer.MinDriftESS != 0 {
-		return nil, fmt.Errorf("engine: optimizer.min_drift_ess: %g, want 0 with averaging.delay", c.Optimizer.MinDriftESS)
+// newLearning returns the optimizer steps of some parameters. With sync, all groups of their layout average their gradients at every step.
+func newLearning(p *parameters, sync bool, travel averaging.Config) (_ *learning, err error) {
+	if sync {
+		p.synchronise(travel)
 	}
-	if l.rate, err = c.Optimizer.LR.Build(); err != nil {
+	l, optimizer := &learning{parameters: p}, p.theta.Optimizer
+	if p.delays() && optimizer.MinDriftESS != 0 {
+		return nil, fmt.Errorf("engine: optimizer.min_drift_ess: %g, want 0 with averaging.delay", optimizer.MinDriftESS)
+	}
+	if l.rate, err = optimizer.LR.Build(); err != nil {
 		return nil, fmt.Errorf("engine: optimizer.lr: %w", err)
 	}
-	if span := c.Optimizer.Cooldown; len(span) == 2 {
+	if span := optimizer.Cooldown; len(span) == 2 {
 		l.rate = cooledRate{l.rate, span[0], span[1]}
 	}
-	if l.own {
-		l.programs = &Programs{}
-	}
-	if b.Kind() == backend.CUDA && len(p.places) > 1 { // a card may have no room for more rows than those of its shard
-		c.MaxPoints = max(p.places[0].Rows(), batch/len(p.places))
-	}
-	l.theta = learn.New(programs.On(b, l.programs).Training(batch > 0), c)
-	if r, ok := l.mesh.(routed); ok {
-		r.Expect(l.theta.Size)
-	}
 	return l, nil
-}
-
-func (l *learning) close() {
-	l.rounded.dropPending()
-	l.theta.Close()
-	if l.own {
-		l.programs.Close()
-	}
-}
-
-func (l *learning) onGPU() bool { return l.theta.Device.Backend.Kind() == backend.CUDA }
-
-// Step returns the number of finished training steps.
-func (l *learning) Step() int { return l.step }
-
-// Lead reports whether this process has the shard that makes the group's optimizer steps. If not, Theta, Params, Energies and Cut return
-// [ErrNotLead]. Cut must be called there too, since it sends the lead what it needs.
-func (l *learning) Lead() bool { return l.held[l.layout.Lead()] }
-
-// answers returns nil if this process has the lead shard, else an error that says why the answer is not available here.
-func (l *learning) answers() error {
-	switch {
-	case l.theta.Theta == nil:
-		return ErrNotStarted
-	case !l.Lead():
-		return ErrNotLead
-	}
-	return nil
-}
-
-// Theta copies the parameters to the host; averaged over the steps if the optimizer keeps an average.
-func (l *learning) Theta() ([]float32, error) {
-	if err := l.answers(); err != nil {
-		return nil, err
-	}
-	return l.theta.Averaged()
-}
-
-// Borrow calls use, during which Cut, Theta and Params do not copy the parameters and the optimizer's state. use must neither change nor
-// keep their results, and must make no step.
-func (l *learning) Borrow(use func() error) error { return l.theta.Borrow(use) }
-
-// Params returns the parameters of Theta by name.
-func (l *learning) Params() ([]checkpoint.Tensor, error) {
-	theta, err := l.Theta()
-	if err != nil {
-		return nil, err
-	}
-	return l.theta.Params(theta), nil
-}
-
-// Weights copies the parameters that SetTheta replaces to the host, while Theta may return their average over the steps. Every process of a
-// group has them.
-func (l *learning) Weights() ([]float32, error) {
-	if l.theta.Theta == nil {
-		return nil, ErrNotStarted
-	}
-	return l.theta.ReadTheta()
-}
-
-// SetTheta replaces the parameters, as after an averaging over groups.
-func (l *learning) SetTheta(theta []float32) error {
-	if l.theta.Theta == nil {
-		return ErrNotStarted
-	}
-	if len(theta) != l.theta.Size {
-		return fmt.Errorf("engine: set parameters: %d numbers, want %d", len(theta), l.theta.Size)
-	}
-	l.theta.SetTheta(theta)
-	return nil
-}
-
-// WeightsInto is Weights into the caller's memory, [P].
-func (l *learning) WeightsInto(theta []float32) error {
-	switch {
-	case l.theta.Theta == nil:
-		return ErrNotStarted
-	case len(theta) != l.theta.Size:
-		return fmt.Errorf("engine: read parameters: room for %d numbers, want %d", len(theta), l.theta.Size)
-	case !l.onGPU():
-		return wrapped("read parameters", tensors.ConstFlatData(l.theta.Theta, func(flat []float32) { copy(theta, flat) }))
-	}
-	b := l.theta.Device.Backend
-	buffer, err := l.theta.Theta.Buffer(b, 0) // the tensor itself would download into new memory
-	if err == nil {
-		err = buffer.ToFlatData(theta)
-	}
-	return wrapped("read parameters", err)
-}
-
-// AdoptTheta is SetTheta for parameters that are on the trainer's device already. It frees the array, also with an error.
-func (l *learning) AdoptTheta(theta []float32, array *tensors.Tensor) error {
-	if l.theta.Theta == nil || len(theta) != l.theta.Size || array.Size() != l.theta.Size {
-		backend.Release(array)
-		return l.SetTheta(theta)
-	}
-	backend.Release(l.theta.Theta)
-	l.theta.Theta = array
-	return nil
 }
 
 // teach runs a program on the input of a shard.

@@ -174,7 +174,7 @@ func works(r Result, ladders int) (down, up []float64) {
 }
 
 // sweepNoise decides the swaps of a scan, and applies them.
-func (t *Trainer) sweepNoise(scan uint64, r Result) (tempering.Swept, error) {
+func (t *TemperedChains) sweepNoise(scan uint64, r Result) (tempering.Swept, error) {
 	down, up := works(r, t.Chains())
 	swept, err := t.ensemble.SweepRatios(scan, nil, down, up)
 	if err != nil || t.replays {
@@ -195,7 +195,7 @@ func (t *Trainer) endMatching(report Report) (Report, error) {
 }
 
 // descend starts the chains of every rung by one descent from the reference. Every process computes all of them, which takes as long as a scan.
-func (t *Trainer) descend(ctx context.Context) error {
+func (t *TemperedChains) descend(ctx context.Context) error {
 	g := t.group
 	first := g.shards[slices.Index(g.held, true)]
 	levels, err := first.Noise().DescendContext(ctx, uint64(t.step), t.cfg.Spec.Shard, t.cfg.Spec.sigmas(t.betas()), t.Chains())

@@ -95,11 +95,13 @@ func (p *pace) discounted(share, correlation float64) float64 {
 const minPace = 1e-4
 
 // countScans returns the scans of the present training step.
-func (t *Trainer) countScans() int { return max(1, t.cfg.Tempering.Scans) + t.pace.extraScans() }
+func (t *Trainer) countScans() int {
+	return max(1, t.cfg.Tempering.Scans) + t.learning.pace.extraScans()
+}
 
 // steer adapts the pace to the first of the scans of a training step.
 func (t *Trainer) steer(r Result, scans int) {
-	if t.pace.minShare == 0 || len(t.drift.ess) == 0 {
+	if t.learning.pace.minShare == 0 || len(t.drift.ess) == 0 {
 		return
 	}
 	rungs := len(t.drift.ess)
@@ -109,7 +111,7 @@ func (t *Trainer) steer(r Result, scans int) {
 	for k, c := range correlations {
 		correlations[k] = math.Pow(max(c, 0), float64(scans))
 	}
-	t.pace.see(t.drift.ess, correlations)
+	t.learning.pace.see(t.drift.ess, correlations)
 }
 
 // shortStepFactor multiplies the step sizes of a scan with short steps.
@@ -119,12 +121,12 @@ const shortStepFactor = 0.05
 // because they are stuck where the energy is far steeper than elsewhere, and the network would dig a well below them.
 func (t *Trainer) laterScan(i, scans int) (Result, error) {
 	if i != max(1, t.cfg.Tempering.Scans) || t.cfg.Spec.Sampler.Discrete() {
-		return t.scanWith(nil, i == scans-1)
+		return t.scanInStep(i == scans-1)
 	}
 	usual := t.rungStepSizes(t.tablesAt.eps)
 	t.group.SetLadder(t.betas(), floats.ScaleTo(make([]float64, len(usual)), shortStepFactor, usual))
 	t.shortSteps = true
-	r, err := t.scanWith(nil, i == scans-1)
+	r, err := t.scanInStep(i == scans-1)
 	t.shortSteps = false
 	t.group.SetLadder(t.betas(), usual)
 	return r, err

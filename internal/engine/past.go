@@ -237,7 +237,7 @@ func (g *group) gatherAround(found [][]float64) []float64 {
 }
 
 // sweepPast decides the swaps of a scan between rungs with models of their own, and remembers V of the states that each rung has after it.
-func (t *Trainer) sweepPast(scan uint64, r Result) (tempering.Swept, error) {
+func (t *TemperedChains) sweepPast(scan uint64, r Result) (tempering.Swept, error) {
 	b, betas := t.Chains(), t.group.past.betas()
 	pairs := (len(betas) - 1) * b
 	lower, upper := make([]float64, pairs), make([]float64, pairs)
@@ -293,11 +293,11 @@ func (t *Trainer) replacePast() error {
 }
 
 // Past returns the earlier models on the ladder of the training, oldest first; nil if its rungs are temperatures.
-func (t *Trainer) Past() []PastModel { return t.group.past.models() }
+func (t *TemperedChains) Past() []PastModel { return t.group.past.models() }
 
 // firstPast returns the rungs at the start of a training: the first parameters, and if these are given, at the temperatures of a first ladder,
 // since a trained model can be far from the reference.
-func (t *Trainer) firstPast(theta []float32) (models []PastModel) {
+func (t *TemperedChains) firstPast(theta []float32) (models []PastModel) {
 	if t.group.past == nil {
 		return nil
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/internal/engine/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
 // Draw says from which states the next scan starts, like [explore.Draw] but for all chains of a group, and has the weights of the rows from
@@ -108,11 +109,12 @@ type Programs = programs.Cache
 // Shard is a batch of chains with their common parameters, on one device. Row k·B + b has the chain of ladder b on rung k.
 // Parameters and states stay on the device between calls; a call returns energies and scalars. Only one goroutine may use
 // a shard.
-type Shard struct{ *group }
+type Shard struct{ *learningGroup }
 
 // NewShard does not compile yet: each program is compiled once, at its first call.
 func NewShard(b *backend.Backend, spec Spec) (*Shard, error) {
-	g, err := newGroup(b, TrainerConfig{Spec: spec})
+	spec.Optimizer.LR = schedules.Constant(1) // Each call of Train has its own rate.
+	g, err := newLearningGroup(b, TrainerConfig{Spec: spec})
 	if err != nil {
 		return nil, err
 	}

@@ -196,7 +196,7 @@ func betaGrid(betas []float64) (grid []float64) {
 }
 
 // predictedTripRate returns the rate of round trips that the rejection rates allow with this schedule.
-func (t *Trainer) predictedTripRate(rejections []float64) float64 {
+func (t *TemperedChains) predictedTripRate(rejections []float64) float64 {
 	switch t.cfg.Tempering.Schedule {
 	case "seo":
 		return tempering.PredictedTripRateSEO(rejections)

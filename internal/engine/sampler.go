@@ -9,12 +9,9 @@ import (
 	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
-	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/internal/support/runclock"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
-	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
@@ -27,9 +24,9 @@ type SamplerConfig struct {
 	Data        []float64        // rows from which chains start with Init data
 	Start       Adapted
 	StepsBefore int // training step at which schedules of the kernel are read
-	// Beside is a trainer with which the sampler shares programs, usually the one that trained the weights, so that common programs are
-	// compiled once. It must be closed after the sampler. Nil: none.
-	Beside *Trainer
+	// Beside are chains with which the sampler shares programs, usually those that trained the weights, so that common programs are
+	// compiled once. They must be closed after the sampler. Nil: none.
+	Beside *TemperedChains
 	// Programs can be shared with other samplers on the same backend; nil: those of Beside, or new ones.
 	Programs *Programs
 	// Shards divides the ladders into so many parts with random numbers of their own, for [Sampler.Delegate]; 0 is 1. It must divide
@@ -54,7 +51,7 @@ type SamplerConfig struct {
 //
 // The results of an adapting round only show the progress of the adaptation; only those of measuring rounds may be reported.
 type Sampler struct {
-	t      *Trainer
+	t      *TemperedChains
 	start  Adapted    // of the configuration
 	number int        // the number of finished rounds
 	open   *openRound // of the round that is running, or that Load has restored; else nil
@@ -78,8 +75,7 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 	if len(cfg.Contexts) != sp.Chains*sp.Context {
 		return nil, fmt.Errorf("engine: sampler: contexts: %d numbers, want %d for each of %d ladders", len(cfg.Contexts), sp.Context, sp.Chains)
 	}
-	sp.Pool, sp.Mix, sp.FromData, sp.Batch, sp.Weighted, sp.Virtual, sp.WeightedRows = sp.Chains, false, false, 0, false, false, false
-	sp.Optimizer = learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0)}
+	sp.Pool, sp.Mix = sp.Chains, false
 	sp.Variational = cfg.Tempering.Reference == "variational"
 	sp.Exchange = cfg.Tempering.Exchange
 	if cfg.Init == "" {
@@ -96,7 +92,7 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 	if shared == nil && cfg.Beside != nil {
 		shared = cfg.Beside.programs
 	}
-	t, err := NewTrainer(b, TrainerConfig{Spec: sp, Tempering: cfg.Tempering, Start: cfg.Start, StepsBefore: cfg.StepsBefore,
+	t, err := NewTemperedChains(b, ChainsConfig{Spec: sp, Tempering: cfg.Tempering, Start: cfg.Start, StepsBefore: cfg.StepsBefore,
 		Buffer: buffer.Config{Size: sp.Chains, Init: cfg.Init}, Data: cfg.Data, Programs: shared, Layout: cfg.layout})
 	if err != nil {
 		return nil, err
@@ -212,11 +208,7 @@ func (s *Sampler) Chains() ([]float32, error) {
 	if err := s.collect(); err != nil {
 		return nil, err
 	}
-	rows, err := s.t.group.live()
-	if err != nil {
-		return nil, err
-	}
-	return rng.Rows(rows, s.t.Dim(), s.t.perm), nil
+	return s.t.States()
 }
 
 // Energies evaluates E at points [n·dim].
@@ -227,7 +219,7 @@ func (s *Sampler) Digest() (string, error) {
 	if err := s.collect(); err != nil {
 		return "", err
 	}
-	return s.t.Digest()
+	return digestOf(s.t.Cut())
 }
 
 // RoundOptions configures a round.

@@ -46,7 +46,7 @@ func TestSamplerBesideATrainer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sampler := func(beside *Trainer, change func(*SamplerConfig)) *Sampler {
+	sampler := func(beside *TemperedChains, change func(*SamplerConfig)) *Sampler {
 		c := SamplerConfig{Spec: cfg.Spec, Tempering: cfg.Tempering, Beside: beside}
 		change(&c)
 		s, err := NewSampler(b, c)
@@ -61,7 +61,7 @@ func TestSamplerBesideATrainer(t *testing.T) {
 	}
 	compiled := trainer.programs.Compiled()
 	same := func(*SamplerConfig) {}
-	beside, alone := sampler(trainer, same), sampler(nil, same)
+	beside, alone := sampler(trainer.TemperedChains, same), sampler(nil, same)
 	if n := trainer.programs.Compiled(); n != compiled {
 		t.Errorf("%d programs, want the %d of the trainer", n, compiled)
 	}
@@ -77,7 +77,7 @@ func TestSamplerBesideATrainer(t *testing.T) {
 		},
 	} {
 		before := trainer.programs.Compiled()
-		s, own := sampler(trainer, change), sampler(nil, change)
+		s, own := sampler(trainer.TemperedChains, change), sampler(nil, change)
 		if n := trainer.programs.Compiled() - before; (n == 0) != (name == "reference") { // whose numbers are an input
 			t.Errorf("other %s: %d programs compiled", name, n)
 		}

@@ -20,8 +20,8 @@ import (
 // shardLadders are the ladders of one shard during a round. They decide their own swaps, with the random numbers that the sampler has for
 // them, and adapt their own step sizes.
 type shardLadders struct {
-	// t has only these ladders. It shares the weights and the chains on the device with the sampler's trainer, and is never closed.
-	t *Trainer
+	// t has only these ladders. It shares the weights and the chains on the device with the sampler, and is never closed.
+	t *TemperedChains
 	// epoch names the round, in all processes; 0 before the first.
 	epoch  uint64
 	adapts bool
@@ -40,7 +40,7 @@ type shardState struct {
 	Window         int
 	Clock          uint64  // the scans of every ladder, see [tempering.State]
 	Swapped        []bool  // [K−1, L]; nil unless the schedule is windowed
-	Perm, Labels   []int32 // [K·L], see [Trainer] and [positions]
+	Perm, Labels   []int32 // [K·L], see [TemperedChains] and [positions]
 	Live, Noise    []byte  // the states in the order of the device, and [explore.NoiseChains.Arrays]; nil if the device has them
 }
 
@@ -62,24 +62,24 @@ const (
 	wantsStatistics
 )
 
-// newShardLadders returns the ladders of a shard of a sampler's trainer.
-func newShardLadders(whole *Trainer, shard int) *shardLadders {
-	g, cfg := whole.group, whole.cfg
+// newShardLadders returns the ladders of a shard of a sampler.
+func newShardLadders(whole *TemperedChains, shard int) *shardLadders {
+	g, cfg := whole.group, *whole.cfg
 	first, end := g.places[shard].Ladders[0], g.places[shard].Ladders[1]
 	sp := &cfg.Spec
 	sp.Chains, sp.Pool, sp.Shard = end-first, end-first, uint32(shard)
 	cfg.Tempering.Chains, cfg.Layout = sp.Chains, Layout{}
-	alone := newShardGroup(Layout{Placement: "ladder", Split: 1, Rungs: sp.Rungs, Chains: sp.Chains, Groups: 1}, shard, nil, nil, false)
-	learning := &learning{shardGroup: alone, theta: g.theta, programs: g.programs}
-	own := &group{learning: learning, positions: newPositions(*sp, alone.places, 1), spec: *sp, shards: []*explore.Chains{g.shards[shard]}, asked: true}
+	alone := newShardGroup(Layout{Placement: "ladder", Split: 1, Rungs: sp.Rungs, Chains: sp.Chains, Groups: 1}, shard, nil, nil)
+	weights := &parameters{shardGroup: alone, theta: g.theta, programs: g.programs}
+	own := &group{parameters: weights, positions: newPositions(*sp, alone.places, 1), spec: *sp, shards: []*explore.Chains{g.shards[shard]}, asked: true}
 	if sp.Context > 0 {
 		own.contexts = g.contexts[first*sp.Context : end*sp.Context]
 	}
-	return &shardLadders{t: &Trainer{learning: learning, cfg: cfg, group: own, stepSize: whole.stepSize, noise: whole.noise}}
+	return &shardLadders{t: &TemperedChains{parameters: weights, cfg: &cfg, group: own, stepSize: whole.stepSize, noise: whole.noise}}
 }
 
-// stateOfLadders returns the state of the ladders from first to end of a trainer, without the arrays on the device.
-func stateOfLadders(t *Trainer, first, end int, adapts bool) shardState {
+// stateOfLadders returns the state of the ladders from first to end, without the arrays on the device.
+func stateOfLadders(t *TemperedChains, first, end int, adapts bool) shardState {
 	sp, a, walkers := t.cfg.Spec, &t.adapting, t.ensemble.Snapshot()
 	st := shardState{Seed: sp.Seed, Scan: t.scan, StepsBefore: t.cfg.StepsBefore, Adapts: adapts, Betas: t.betas(), Factors: a.factors,
 		Window: t.ensemble.Window(), Clock: walkers.Scans[first]}
@@ -188,7 +188,7 @@ func (l *shardLadders) load(st *shardState) error {
 	return chains.Noise().SetArrays(arrays)
 }
 
-// upload puts β and the step sizes on the device, where the sampler's trainer may have put its own.
+// upload puts β and the step sizes on the device, where the sampler may have put its own.
 func (l *shardLadders) upload() error {
 	l.t.tablesAt = tables{}
 	return l.t.setSteps(0)
@@ -259,7 +259,7 @@ func (l *shardLadders) statistics(states []float32, v []float64) (out []float64)
 }
 
 // targetEnergies returns E of the states of the target rung, [chains·dim], after the swaps of a scan that has found v.
-func (t *Trainer) targetEnergies(states []float32, v []float64) []float64 {
+func (t *TemperedChains) targetEnergies(states []float32, v []float64) []float64 {
 	energies := rng.Rows(v, 1, t.perm[len(v)-t.Chains():])
 	for b, logReference := range t.logReferences(states) {
 		energies[b] = -energies[b] - logReference

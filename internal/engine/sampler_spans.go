@@ -147,7 +147,7 @@ func (s *Sampler) nextSpan(last int) span {
 	return next
 }
 
-// replayScan is [Trainer.Explore] with the records of the shards, in a round of at most last scans. statistics are those of the target
+// replayScan is [TemperedChains.Explore] with the records of the shards, in a round of at most last scans. statistics are those of the target
 // states, [B·statistics], if the shards have computed them.
 func (s *Sampler) replayScan(last int) (r Result, statistics []float64, err error) {
 	t, p := s.t, s.spans
@@ -178,7 +178,7 @@ func (s *Sampler) replayScan(last int) (r Result, statistics []float64, err erro
 }
 
 // mergeRecords returns the result of a scan from the records of all shards.
-func (t *Trainer) mergeRecords(records []scanRecord) (r Result) {
+func (t *TemperedChains) mergeRecords(records []scanRecord) (r Result) {
 	rungs, each := t.Rungs(), t.Chains()/len(records)
 	joined := func(of func(*scanRecord) []float64) []float64 {
 		if len(of(&records[0])) == 0 {

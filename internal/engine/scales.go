@@ -31,7 +31,7 @@ type learningScales struct {
 func (s Spec) scaled() bool { e := s.explored(); return e.Factored() || e.Widened() }
 
 // startScales returns the scales of the configuration, otherwise the widths of the reference, or 1.
-func (t *Trainer) startScales() *learningScales {
+func (t *TemperedChains) startScales() *learningScales {
 	sp := t.cfg.Spec
 	if !sp.scaled() {
 		return nil
@@ -58,7 +58,7 @@ func (t *Trainer) startScales() *learningScales {
 }
 
 // setScales uploads the scales of the rungs to the device.
-func (t *Trainer) setScales() {
+func (t *TemperedChains) setScales() {
 	l := t.adapting.scales
 	if l == nil {
 		return
@@ -78,7 +78,7 @@ func (t *Trainer) setScales() {
 }
 
 // observeScales records the states after a scan.
-func (t *Trainer) observeScales() error {
+func (t *TemperedChains) observeScales() error {
 	l := t.adapting.scales
 	if l == nil {
 		return nil
@@ -106,7 +106,7 @@ func (t *Trainer) observeScales() error {
 
 // adaptScales is the part of an adaptation point of a training at which the rungs learn their scales: from the points since the last power of
 // two, so that the scales stay for longer and longer.
-func (t *Trainer) adaptScales() error {
+func (t *TemperedChains) adaptScales() error {
 	if !t.cfg.Spec.Sampler.Mass.Adapts() {
 		return nil
 	}
@@ -163,7 +163,7 @@ func (l *learningScales) unpack(factors, widths, sums []float64) error {
 const minScansForScales = 8
 
 // learnScales computes scales from a round. The next adapting round uses them and adapts the step sizes to them.
-func (t *Trainer) learnScales() {
+func (t *TemperedChains) learnScales() {
 	l := t.adapting.scales
 	if l == nil {
 		return
@@ -243,7 +243,7 @@ func factorOf(slopes []float64, by float64, width []float64, n float64) []float6
 
 // useScales starts to use the scales from the last round, with step sizes that suit a Gaussian with these scales: of the order of
 // dim^−1/3 for Langevin steps, dim^−1/4 for leapfrog steps.
-func (t *Trainer) useScales() error {
+func (t *TemperedChains) useScales() error {
 	a := &t.adapting
 	if a.scales == nil || a.scales.next == nil {
 		return nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine/averaging"
 	"github.com/kelvin-ebm/kelvin/internal/engine/collective"
 )
 
@@ -28,16 +29,21 @@ type shardGroup struct {
 }
 
 // newShardGroup returns the shards of a group; local has the ids of the local shards, nil for all.
-func newShardGroup(layout Layout, group int, local []uint32, mesh Mesh, sync bool) shardGroup {
+func newShardGroup(layout Layout, group int, local []uint32, mesh Mesh) shardGroup {
 	if mesh == nil {
 		mesh = &LocalMesh{}
 	}
-	sync = sync && layout.Groups > 1
-	p := shardGroup{layout: layout, group: group, places: layout.Shards(group), mesh: mesh, sync: sync, alone: layout.PerGroup() == 1 && !sync}
+	p := shardGroup{layout: layout, group: group, places: layout.Shards(group), mesh: mesh, alone: layout.PerGroup() == 1}
 	for _, place := range p.places {
 		p.held = append(p.held, local == nil || slices.Contains(local, place.ID))
 	}
 	return p
+}
+
+// synchronise makes all groups of the layout average their gradients at every step; travel says how these are sent.
+func (p *shardGroup) synchronise(travel averaging.Config) {
+	p.sync = p.layout.Groups > 1
+	p.alone, p.rounded = p.alone && !p.sync, newAllReduce(p.sync, travel)
 }
 
 // sumsAcrossGroups reports whether one reduction in float32 adds the gradients of all shards of all groups.

@@ -22,7 +22,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
-	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 	"github.com/kelvin-ebm/kelvin/pkg/states"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -56,7 +55,7 @@ type Spec struct {
 	Rungs  int // K, rungs of the shard
 	Chains int // B, ladders
 	Pool   int // M, columns of the replay buffer; equal to Chains if every column is live
-	Batch  int // positives in a step
+	Batch  int // positives in a training step; 0 for chains alone, which read neither Objective nor Optimizer
 
 	// FromData starts every scan at given rows instead of the last states of the chains (CD-k); needs Rungs = 1.
 	FromData bool
@@ -212,21 +211,20 @@ func (s Spec) negatives() int {
 // Energy returns E = f_θ − log base.
 func (s Spec) Energy() models.Energy { return models.WithDensity(s.Network, s.onDomain(s.Base)) }
 
-// learning returns the configuration for training the network.
+// learning returns the configuration of the network's parameters. They have a loss and an optimizer only if there is a batch.
 func (s Spec) learning() learn.Config {
+	if s.Batch == 0 {
+		return learn.Config{Network: s.Network, Base: s.onDomain(s.Base)}
+	}
 	loss := s.Objective
 	if loss == nil && s.noisy() != nil {
-		loss, _ = s.Loss.Build() // validateNoise reports the error if the chains train
+		loss, _ = s.Loss.Build() // validateNoise reports the error
 	}
 	if loss == nil {
 		loss = losses.ContrastiveDivergence{Penalties: losses.Penalties{Energy: s.Loss.EnergyPenalty, Gradient: s.Loss.GradientPenalty}}
 	}
-	c := learn.Config{Network: s.Network, Base: s.onDomain(s.Base), Loss: loss, Optimizer: s.Optimizer, L1: s.Loss.L1, L2: s.Loss.L2, Seed: s.Seed, Whitening: s.Whitening}
-	c.Regularisation = s.Regularisation
-	if c.Optimizer.LR.Kind == "" { // for chains without training
-		c.Optimizer.LR = schedules.Constant(1)
-	}
-	return c
+	return learn.Config{Network: s.Network, Base: s.onDomain(s.Base), Loss: loss, Optimizer: s.Optimizer, L1: s.Loss.L1, L2: s.Loss.L2, Seed: s.Seed,
+		Whitening: s.Whitening, Regularisation: s.Regularisation}
 }
 
 // explored returns the configuration of all chains.

@@ -12,16 +12,16 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
-// StartAt is Start with given weights, in the flat order of the network's parameters. Chains must begin where the energy is finite: if the
-// first scans find an energy that is not, all starts are checked, those without a finite energy are drawn again, and the scans are
-// repeated.
-func (t *Trainer) StartAt(theta []float32) error {
+// StartAt draws the first states and makes the first scans, with weights in the flat order of the network's parameters. Chains must begin
+// where the energy is finite: if these scans find an energy that is not, all starts are checked, those without a finite energy are drawn
+// again, and the scans are repeated.
+func (t *TemperedChains) StartAt(theta []float32) error {
 	t.given = true
 	return t.startAt(context.Background(), theta)
 }
 
 // startAt starts the chains. On noise levels that is a descent of many evaluations, which ends with ctx.
-func (t *Trainer) startAt(ctx context.Context, theta []float32) error {
+func (t *TemperedChains) startAt(ctx context.Context, theta []float32) error {
 	sp := t.cfg.Spec
 	columns := sp.Chains
 	if sp.pooled() {
@@ -52,7 +52,7 @@ func (t *Trainer) startAt(ctx context.Context, theta []float32) error {
 }
 
 // placeFirstStates writes those of [TrainerConfig.FirstStates] into rows, [rungs·columns·dim].
-func (t *Trainer) placeFirstStates(rows []float32, columns int) error {
+func (t *TemperedChains) placeFirstStates(rows []float32, columns int) error {
 	if t.cfg.FirstStates == nil {
 		return nil
 	}
@@ -86,7 +86,7 @@ func confine(sp *Spec, into []float32, state []float64) {
 
 // startWith makes the first scans from given states of all columns. strange reports whether they found an energy that is not finite; it is
 // the same in all processes of a group.
-func (t *Trainer) startWith(theta, rows []float32) (strange bool, err error) {
+func (t *TemperedChains) startWith(theta, rows []float32) (strange bool, err error) {
 	sp := t.cfg.Spec
 	live, pool := rows, []float32(nil)
 	if sp.pooled() {
@@ -110,7 +110,7 @@ func (t *Trainer) startWith(theta, rows []float32) (strange bool, err error) {
 }
 
 // begin resets everything to the first step, with the given weights, states of the chains, and states of the replay buffer. It makes no scan.
-func (t *Trainer) begin(theta, live, pool []float32) error {
+func (t *TemperedChains) begin(theta, live, pool []float32) error {
 	if err := t.rewind(); err != nil {
 		return err
 	}
@@ -126,7 +126,7 @@ func (t *Trainer) begin(theta, live, pool []float32) error {
 
 // redrawStarts draws those of the first states [rungs·columns·dim] again at which the energy is not finite, and reports whether there were
 // any.
-func (t *Trainer) redrawStarts(theta, rows []float32, columns int) (redrawn bool, err error) {
+func (t *TemperedChains) redrawStarts(theta, rows []float32, columns int) (redrawn bool, err error) {
 	sp := t.cfg.Spec
 	dim, drawn := sp.dim(), 0
 	if sp.drawn() > 0 { // rung 0 has new states at every scan
@@ -167,7 +167,7 @@ func (t *Trainer) redrawStarts(theta, rows []float32, columns int) (redrawn bool
 type startFunc func(z *rng.Stream, rung int, into []float32)
 
 // startDistribution returns the distribution of the first states that buffer.init names.
-func (t *Trainer) startDistribution() startFunc {
+func (t *TemperedChains) startDistribution() startFunc {
 	sp, init, dim := t.cfg.Spec, t.cfg.Buffer.Init, t.cfg.Spec.dim()
 	mean, std, state := make([]float64, dim), make([]float64, dim), make([]float64, dim)
 	q, initial := sp.Gaussian(), sp.Initial()

@@ -12,7 +12,7 @@ import (
 
 // Train makes one training step: sweep → negatives → loss → gradient → clip → optimizer → draw → explore with the new parameters. scan is
 // the number of the exploration; lr is the learning rate of optimizer step number step.
-func (g *group) Train(scan uint64, step int, lr float64, positives []float32, d Draw) (Result, error) {
+func (g *learningGroup) Train(scan uint64, step int, lr float64, positives []float32, d Draw) (Result, error) {
 	if g.spec.Batch < 1 {
 		return Result{}, fmt.Errorf("engine: train: batch %d, want at least 1", g.spec.Batch)
 	}
@@ -37,7 +37,7 @@ func (g *group) Train(scan uint64, step int, lr float64, positives []float32, d 
 		return Result{}, err
 	}
 	if g.trainsAlone() {
-		if err := g.prepare(step); err != nil {
+		if err := g.learning.prepare(step); err != nil {
 			return Result{}, err
 		}
 		return g.trainAlone(scan, step, g.theta.Learn(lr, step, g.inputs(0, step, inputs[0])), draws[0])
@@ -52,7 +52,7 @@ func (g *group) Scan(scan uint64, d Draw) (Result, error) {
 		return Result{}, err
 	}
 	g.call++
-	g.ahead(0)
+	g.scansAhead()
 	draws, err := g.exchange(d, g.newLiveRows())
 	if err != nil {
 		return Result{}, err

@@ -16,15 +16,17 @@ import (
 const JoinedFrom = 1000
 
 // trainsAlone reports whether a step is one program of learning and one scan. Noise levels and counts need the host in between.
-func (g *group) trainsAlone() bool { return g.alone && g.spec.noisy() == nil && g.counting == nil }
+func (g *learningGroup) trainsAlone() bool {
+	return g.alone && g.spec.noisy() == nil && g.counting == nil
+}
 
 // joined reports whether learning and the scan of a step are one call.
-func (g *group) joined(step int) bool {
+func (g *learningGroup) joined(step int) bool {
 	return g.onOneDevice() && g.shards[0].Whole() && (step >= JoinedFrom || g.onGPU())
 }
 
 // trainAlone learns and explores on one device, in two calls or in one.
-func (g *group) trainAlone(scan uint64, step int, learn programs.Program, d explore.Draw) (Result, error) {
+func (g *learningGroup) trainAlone(scan uint64, step int, learn programs.Program, d explore.Draw) (Result, error) {
 	run := g.learnThenScan
 	if g.joined(step) {
 		run = g.learnAndScan
@@ -42,13 +44,13 @@ func (g *group) trainAlone(scan uint64, step int, learn programs.Program, d expl
 }
 
 // learnAndScan makes a step in one call.
-func (g *group) learnAndScan(scan uint64, learn programs.Program, d explore.Draw) (scores []float32, found explore.Found, err error) {
+func (g *learningGroup) learnAndScan(scan uint64, learn programs.Program, d explore.Draw) (scores []float32, found explore.Found, err error) {
 	defer g.computes("gradient, optimizer and chain steps")()
 	return g.shards[0].Scan(scan, d, &learn)
 }
 
 // learnThenScan makes a step in two calls.
-func (g *group) learnThenScan(scan uint64, learn programs.Program, d explore.Draw) (scores []float32, found explore.Found, err error) {
+func (g *learningGroup) learnThenScan(scan uint64, learn programs.Program, d explore.Draw) (scores []float32, found explore.Found, err error) {
 	learning := g.computes("gradient and optimizer")
 	learned, err := g.theta.Device.Run(learn)
 	learning()

@@ -25,7 +25,7 @@ type stepInput struct {
 }
 
 // inputs returns the inputs of the loss of shard i in a step; with an empty stepInput they only have shapes.
-func (g *group) inputs(i, step int, l stepInput) []programs.Input {
+func (g *learningGroup) inputs(i, step int, l stepInput) []programs.Input {
 	up, down, dim := g.spec.Batch, g.spec.negatives(), g.spec.dim()
 	if g.onAll {
 		up, down = LargestPart(up, len(g.places)), LargestPart(g.spec.Chains, len(g.places))*(down/g.spec.Chains)
@@ -61,7 +61,7 @@ func (g *group) inputs(i, step int, l stepInput) []programs.Input {
 type residentBatch struct{ rows, weights *tensors.Tensor }
 
 // data returns the input for rows of the data or their weights. If all batches are the same, they are sent once and then stay at kept.
-func (g *group) data(name string, kept **tensors.Tensor, values []float32, dims ...int) programs.Input {
+func (g *learningGroup) data(name string, kept **tensors.Tensor, values []float32, dims ...int) programs.Input {
 	switch {
 	case !g.sameBatch:
 		return programs.Brought(name, values, dims...)
@@ -74,7 +74,9 @@ func (g *group) data(name string, kept **tensors.Tensor, values []float32, dims 
 }
 
 // onOneDevice reports whether all chains and the parameters are on one device, from which a step takes its negatives.
-func (g *group) onOneDevice() bool { return g.alone && !g.shards[0].Apart() && g.spec.noisy() == nil }
+func (g *learningGroup) onOneDevice() bool {
+	return g.alone && !g.shards[0].Apart() && g.spec.noisy() == nil
+}
 
 // negative has the position of a chain that is a negative of a step, before the sweep at the beginning of the step, and the shard that
 // learns from it.
@@ -85,7 +87,7 @@ type negative struct {
 }
 
 // negatives lists the negatives of a step in the order of their rows after the sweep.
-func (g *group) negatives(perm []int32) []negative {
+func (g *learningGroup) negatives(perm []int32) []negative {
 	workers := slices.Repeat([]int{g.layout.Lead()}, g.spec.Chains) // of each ladder
 	for i := range len(g.places) * b2i(g.onAll) {
 		for b, to := PartOf(g.spec.Chains, i, len(g.places)); b < to; b++ {
@@ -100,7 +102,7 @@ func (g *group) negatives(perm []int32) []negative {
 }
 
 // stepInputs returns the inputs of all local shards.
-func (g *group) stepInputs(step int, positives []float32, d Draw, live *liveRows) ([]stepInput, error) {
+func (g *learningGroup) stepInputs(step int, positives []float32, d Draw, live *liveRows) ([]stepInput, error) {
 	out := make([]stepInput, len(g.places))
 	if g.alone && g.spec.noisy() == nil {
 		out[0] = stepInput{positives: positives, positiveWeights: d.PositiveWeights, weights: d.Weights, chosen: make([]int32, g.spec.negatives())}
@@ -149,7 +151,7 @@ func (g *group) stepInputs(step int, positives []float32, d Draw, live *liveRows
 }
 
 // part completes the input of shard i when all shards learn.
-func (g *group) part(i int, l *stepInput, positives []float32, negatives []negative, d Draw) {
+func (g *learningGroup) part(i int, l *stepInput, positives []float32, negatives []negative, d Draw) {
 	dim, n := g.spec.dim(), len(g.places)
 	from, to := PartOf(g.spec.Batch, i, n)
 	if g.spec.WeightedRows {
@@ -187,7 +189,7 @@ func (g *group) part(i int, l *stepInput, positives []float32, negatives []negat
 }
 
 // sendNegatives posts the states that shards in other processes learn from.
-func (g *group) sendNegatives(negatives []negative, live *liveRows) error {
+func (g *learningGroup) sendNegatives(negatives []negative, live *liveRows) error {
 	type route struct{ from, worker int }
 	away := map[route][]int32{} // rows that go each way, in the order of the negatives
 	for _, n := range negatives {
@@ -205,7 +207,7 @@ func (g *group) sendNegatives(negatives []negative, live *liveRows) error {
 }
 
 // pullNegatives collects the states from which a local shard learns, [·dim], in order.
-func (g *group) pullNegatives(worker int, all []negative, live *liveRows) ([]float32, error) {
+func (g *learningGroup) pullNegatives(worker int, all []negative, live *liveRows) ([]float32, error) {
 	dim, total := g.spec.dim(), 0
 	rows, parts := make([][]int32, len(g.shards)), make([][]float32, len(g.shards)) // by the shard on which they are
 	for _, n := range all {

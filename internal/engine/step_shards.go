@@ -11,8 +11,8 @@ import (
 // This file has the step of a group whose shards exchange gradients and energies.
 
 // trainShards learns from the gradients of all shards, and then explores. sent has those that were computed early; nil if none were.
-func (g *group) trainShards(scan uint64, step int, lr float64, from teach, sent *contribution, perm []int32, draws []explore.Draw) (Result, error) {
-	witness, scores, err := g.learn(lr, step, g.onAll, false, from, sent)
+func (g *learningGroup) trainShards(scan uint64, step int, lr float64, from teach, sent *contribution, perm []int32, draws []explore.Draw) (Result, error) {
+	witness, scores, err := g.learning.learn(lr, step, g.onAll, false, from, sent)
 	if err != nil {
 		return Result{}, err
 	}
@@ -27,7 +27,7 @@ func (g *group) trainShards(scan uint64, step int, lr float64, from teach, sent 
 }
 
 // teacher returns the function with which the local shards learn from their inputs in a step.
-func (g *group) teacher(step int, lr float64, inputs []stepInput) teach {
+func (g *learningGroup) teacher(step int, lr float64, inputs []stepInput) teach {
 	return func(i int, run func([]programs.Input) ([]float32, error)) ([]float32, error) {
 		if g.counting != nil {
 			return g.learnCounts(i, step, lr, inputs[i])
@@ -82,7 +82,7 @@ func (g *group) shareResults(scan uint64, perm []int32, found []explore.Found, a
 func (g *group) gather(scan, hash uint64) (r Result, err error) {
 	rows, rungs := g.energies(), g.spec.Rungs
 	key := g.leadKey(GatheredBlob)
-	starts := rows * b2i(g.pace.maxExtra > 0)
+	starts := rows * b2i(g.sharesV0)
 	if g.Lead() {
 		found, around := make([]explore.Found, len(g.places)), make([][]float64, len(g.places))
 		for i := range found {

@@ -128,7 +128,8 @@ func (e exchange) run(t *testing.T, plain bool) *traffic {
 				mesh = blobs
 			}
 			wait.Go(func() {
-				p := newShardGroup(e.layout, g, local, mesh, true)
+				p := newShardGroup(e.layout, g, local, mesh)
+				p.synchronise(averaging.Config{})
 				plan := p.plan(e.onAll, e.size)
 				p.scatterParts(plan, p.call, parts, plain)
 				all, tails, err := p.reduce(plan, parts, e.mean)

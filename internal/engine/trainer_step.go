@@ -3,11 +3,9 @@ package engine
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/pkg/buffer"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // TrainStep makes one optimizer step and the scans after it. A scan moves the chains of every rung, and a sweep then decides their swaps,
@@ -21,11 +19,11 @@ func (t *Trainer) TrainStep() (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	r, err := t.group.Train(t.scan, t.step, t.paced(t.step), t.positives, draw) // swaps, gradient, optimizer and the first scan
+	r, err := t.group.Train(t.scan, t.step, t.learning.paced(t.step), t.positives, draw) // swaps, gradient, optimizer and the first scan
 	if err != nil {
 		return Report{}, err
 	}
-	rate, scans := t.paced(t.step), t.countScans() // Other groups may have changed these two.
+	rate, scans := t.learning.paced(t.step), t.countScans() // Other groups may have changed these two.
 	t.step++
 	if fault := r.notFinite(t.step); fault != nil {
 		t.findLost(fault)
@@ -64,10 +62,10 @@ func (t *Trainer) prepareStep(matching bool) (Draw, buffer.Plan, error) {
 	}
 	t.group.rowContexts = t.group.contexts
 	weights := t.weights // weights of the rows that end here, not of those that start
-	if err := t.nextStarts(t.step + 1); err != nil {
+	draw, next, err := t.drawForStep(t.step+1, nil)
+	if err != nil {
 		return Draw{}, buffer.Plan{}, err
 	}
-	draw, next := t.draw(nil)
 	draw.Weights, draw.PositiveWeights = weights, t.cfg.PositiveWeights
 	if matching || t.countScans() == 1 {
 		t.planEarlyGradient(t.step+1, next.Draw)
@@ -78,8 +76,8 @@ func (t *Trainer) prepareStep(matching bool) (Draw, buffer.Plan, error) {
 // reportChains adds to a report the results of the step's first scan, and the pace at which the step was made.
 func (t *Trainer) reportChains(report *Report, r Result, scans int) {
 	report.Accept, report.NonFinite = r.Accept, r.NonFinite
-	if t.pace.now.Factor < 1 {
-		report.RateFactor = t.pace.now.Factor
+	if t.learning.pace.now.Factor < 1 {
+		report.RateFactor = t.learning.pace.now.Factor
 	}
 	if t.cfg.MaxScans > 0 {
 		report.Scans = scans
@@ -101,6 +99,18 @@ func (t *Trainer) makeLaterScans(report *Report, scans int) error {
 	t.explored.Add(report.Accept, report.NonFinite)
 	report.Drift, report.Walkers = t.drift.ess, t.Walkers()
 	return nil
+}
+
+// scanInStep makes a scan of a training step after its first one. The last one may begin the next step.
+func (t *Trainer) scanInStep(last bool) (Result, error) {
+	draw, plan, err := t.drawForStep(t.step, nil)
+	if err != nil {
+		return Result{}, err
+	}
+	if last {
+		t.planEarlyGradient(t.step, plan.Draw)
+	}
+	return t.scanFrom(draw, plan, true)
 }
 
 // endStep does what is due only after some steps: it replaces rungs that are earlier models, adapts the ladder and the step sizes, and
@@ -134,74 +144,4 @@ func (t *Trainer) findLost(fault *NonFiniteError) {
 	if i := slices.IndexFunc(target, stats.IsNotFinite); i >= 0 {
 		fault.Place += fmt.Sprintf(" (chain %d of rung %d is at %v)", i/t.Dim(), t.Rungs()-1, target[i])
 	}
-}
-
-// Explore makes one scan without training, for sampling a model with fixed weights.
-func (t *Trainer) Explore() (Result, error) { return t.scanOnce(nil) }
-
-// scanOnce makes one scan without training, of the given columns if there are any.
-func (t *Trainer) scanOnce(given *buffer.Plan) (Result, error) { return t.scanWith(given, false) }
-
-// scanWith is scanOnce for a scan that may be the last one of a training step.
-func (t *Trainer) scanWith(given *buffer.Plan, endsStep bool) (Result, error) {
-	if t.perm == nil {
-		return Result{}, ErrNotStarted
-	}
-	if err := t.nextStarts(t.step); err != nil {
-		return Result{}, err
-	}
-	draw, plan := t.draw(given)
-	if endsStep {
-		t.planEarlyGradient(t.step, plan.Draw)
-	}
-	if t.beforeScan != nil {
-		var err error
-		if draw, err = t.beforeScan(draw); err != nil {
-			return Result{}, err
-		}
-	}
-	r, err := t.group.Scan(t.scan, draw)
-	if err != nil {
-		return Result{}, err
-	}
-	t.strange = t.strange || r.NonFinite > 0 || !stats.AllFinite(r.V[min(t.cfg.Spec.drawn(), len(r.V)):])
-	return r, t.sweep(r, plan, given == nil)
-}
-
-// sweep ends a scan: it decides the swaps, which the next call applies, and records the plan in the replay buffer.
-func (t *Trainer) sweep(r Result, plan buffer.Plan, commit bool) error {
-	defer t.computes("swaps and statistics")()
-	scan := t.scan
-	t.plan = plan
-	t.scan++
-	t.observeSteps(r)
-	var restarted []bool
-	if t.ensemble != nil && !t.group.noSwaps {
-		start := time.Now()
-		var swept tempering.Swept
-		var err error
-		switch {
-		case t.group.past != nil:
-			swept, err = t.sweepPast(scan, r)
-		case t.cfg.Spec.noisy() != nil:
-			swept, err = t.sweepNoise(scan, r)
-		default:
-			swept, err = t.ensemble.Sweep(scan, plan.Draw, r.V)
-		}
-		if err != nil {
-			return fmt.Errorf("engine: %w", err)
-		}
-		t.swept = sweepNote{time.Since(start), swept.Restarted, swept.Perm}
-		if restarted = swept.Restarted; t.cfg.Spec.noisy() == nil {
-			t.perm = swept.Perm
-		}
-		t.observeSwaps(r, swept)
-		t.weigh(swept)
-	}
-	if t.buffer != nil && commit {
-		if err := t.buffer.Commit(scan, plan, restarted); err != nil {
-			return fmt.Errorf("engine: %w", err)
-		}
-	}
-	return nil
 }

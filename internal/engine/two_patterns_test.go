@@ -28,9 +28,8 @@ func TestPlainSweepsStayInTheirMode(t *testing.T) {
 		for i := range start {
 			start[i] = float64((i + side) % 2)
 		}
-		tr := must[*Trainer](t)(NewTrainer(testutil.Backend(t, backend.Go), TrainerConfig{
-			Spec: Spec{Network: machine, Space: machine.Space(), Rungs: 1, Chains: chains, Pool: chains, Sampler: samplers.Config{Kind: "gibbs", Steps: 10}.WithDefaults(),
-				Optimizer: learn.OptimizerConfig{Kind: "sgd", LR: schedules.Constant(0)}, Seed: 1},
+		tr := must[*TemperedChains](t)(NewTemperedChains(testutil.Backend(t, backend.Go), ChainsConfig{
+			Spec:      Spec{Network: machine, Space: machine.Space(), Rungs: 1, Chains: chains, Pool: chains, Sampler: samplers.Config{Kind: "gibbs", Steps: 10}.WithDefaults(), Seed: 1},
 			Tempering: tempering.Config{Rungs: 1, Chains: chains}.WithDefaults(), Buffer: buffer.Config{Size: chains, Init: "point", Point: start}}))
 		defer tr.Close()
 		if err := tr.StartAt(weights); err != nil {

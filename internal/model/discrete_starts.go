@@ -61,7 +61,7 @@ func (ds DiscreteStates) SampleFrom(ctx context.Context, b *backend.Backend, w S
 	for c := range chains {
 		space.Expand(startOf(c), first[c*m.Data.Dim:][:m.Data.Dim])
 	}
-	t, err := engine.NewTrainer(b, withoutLadder(m.Sampler().chainsConfig(w, o.Seed, chains)))
+	t, err := engine.NewTemperedChains(b, withoutLadder(m.Sampler().chainsConfig(w, o.Seed, chains)))
 	if err != nil {
 		return nil, started, err
 	}
@@ -122,11 +122,11 @@ func drawRowNumbers(d *datasets.Dataset, n int, seed uint64) (rows []int) {
 }
 
 // withoutLadder returns the configuration for chains of the target rung alone, in one shard.
-func withoutLadder(cfg engine.TrainerConfig) engine.TrainerConfig {
+func withoutLadder(cfg engine.ChainsConfig) engine.ChainsConfig {
 	cfg.Tempering.Split = 1
 	if cfg.Spec.Rungs > 1 {
 		spec, t := &cfg.Spec, &cfg.Tempering
-		spec.Rungs, spec.Reference, spec.Variational, spec.Virtual, spec.Weighted = 1, nil, false, false, false
+		spec.Rungs, spec.Reference, spec.Variational = 1, nil, false
 		t.Rungs, t.Betas, t.VirtualSwaps, t.Placement, t.Reference = 1, nil, false, "ladder", "sites"
 		cfg.Start = engine.Adapted{}
 	}

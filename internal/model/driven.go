@@ -21,7 +21,7 @@ import (
 
 // Driven are chains whose weights the caller sets. internal/engine/driven.go describes the methods.
 type Driven interface {
-	Trainer() *engine.Trainer
+	Chains() *engine.TemperedChains
 	Start(theta, contexts []float32) error
 	UpdateWeights(theta []float32, from, to int) error
 	Step(starts, contexts []float32) (engine.Report, error)
@@ -42,7 +42,7 @@ type Driven interface {
 	ScanShard(task []byte) ([]byte, error)
 }
 
-// Driven returns the chains of the model's training, without its loss. Each group has other random numbers. The caller closes their trainer.
+// Driven returns the chains of the model's training, without its loss. Each group has other random numbers. The caller closes their Chains.
 // The error names a setting with which the caller's network would not get the states of the chains, or its loss would need their weights.
 func (m *Model) Driven(b *backend.Backend, group int) (Driven, error) {
 	cfg, constants := m.Config, m.Constants()
@@ -61,7 +61,7 @@ func (m *Model) Driven(b *backend.Backend, group int) (Driven, error) {
 		slices.ContainsFunc(slices.Concat(constants.Data.Shift, constants.context.Shift), isShifted):
 		return nil, advice.Keyf("data", "its keys scale the rows, and your loop gives them to the network as they are: scale them yourself")
 	}
-	chains := m.chains // The loop has the optimizer, so the keys of the section train do not apply.
+	chains := m.chains.ChainsConfig // The loop has the optimizer, so the keys of the section train do not apply.
 	chains.Group = group
 	chains.FirstStates = m.firstStates()
 	d, err := engine.NewDriven(b, chains)

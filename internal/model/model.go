@@ -122,19 +122,33 @@ type Snapshot struct {
 	Theta   []float32 // the parameters, in the flat order of the network
 	Step    int       // training steps behind them
 	adapted engine.Adapted
-	trainer *engine.Trainer // the trainer, whose compiled programs samplers can use; nil for learners of other types
-	learner engine.Learner  // for its replay buffer; nil if the weights have none
+	chains  *engine.TemperedChains // whose compiled programs samplers can use; nil if the learner has none in this process
+	learner Trained                // for its replay buffer; nil if the weights have none
 }
 
-// SnapshotOf returns the current weights and adaptation of a learner.
-func SnapshotOf(l engine.Learner) (Snapshot, error) {
-	l = NetworkLearner(l)
+// Trained has the weights of a model: an [engine.Learner], or the chains of a training elsewhere.
+type Trained interface {
+	Theta() ([]float32, error)
+	Step() int
+	Cut() (checkpoint.Cut, error)
+}
+
+// SnapshotOf returns the current weights and adaptation.
+func SnapshotOf(l Trained) (Snapshot, error) {
+	if learner, ok := l.(engine.Learner); ok {
+		l = NetworkLearner(learner)
+	}
 	theta, err := l.Theta()
 	if err != nil {
 		return Snapshot{}, err
 	}
 	out := Snapshot{Theta: theta, Step: l.Step(), learner: l}
-	out.trainer, _ = l.(*engine.Trainer)
+	switch l := l.(type) {
+	case *engine.Trainer:
+		out.chains = l.TemperedChains
+	case *engine.TemperedChains:
+		out.chains = l
+	}
 	if c, ok := l.(engine.Chained); ok { // empty for a fleet without chains
 		out.adapted = c.Adapted()
 	}

@@ -8,21 +8,17 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/engine/ladder"
-	"github.com/kelvin-ebm/kelvin/internal/engine/learn"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
-// chainsConfig returns the configuration of a trainer that only explores: with fixed weights, and a number of new chains. Schedules of the
-// sampler have their value at the step of the weights.
-func (sm Sampler) chainsConfig(w Snapshot, seed uint64, chains int) engine.TrainerConfig {
+// chainsConfig returns the configuration of a number of new chains. Schedules of the sampler have their value at the step of the weights.
+func (sm Sampler) chainsConfig(w Snapshot, seed uint64, chains int) engine.ChainsConfig {
 	m := sm.model
-	cfg := m.chains
+	cfg := m.chains.ChainsConfig
 	spec := &cfg.Spec
 	spec.Chains, cfg.Tempering.Chains = chains, chains
-	spec.Pool, spec.Mix, spec.FromData, spec.Batch = chains, false, false, 0
-	spec.Optimizer = learn.OptimizerConfig{Kind: "sgd"} // which keeps no copies of the parameters
-	spec.Seed = seed
+	spec.Pool, spec.Mix, spec.Seed = chains, false, seed
 	cfg.StepsBefore, cfg.Start = w.Step, sm.initialAdaptation(w)
 	cfg.Layout = engine.Layout{}
 	cfg.Tempering.Scans, cfg.Buffer.Warmup, cfg.Buffer.Reinit = 1, 0, 0
@@ -35,9 +31,9 @@ func (sm Sampler) chainsConfig(w Snapshot, seed uint64, chains int) engine.Train
 	return cfg
 }
 
-// startedAt returns a trainer whose chains have made their first scan under the given weights.
-func startedAt(b *backend.Backend, cfg engine.TrainerConfig, theta []float32) (*engine.Trainer, error) {
-	t, err := engine.NewTrainer(b, cfg)
+// startedAt returns chains that have made their first scan under the given weights.
+func startedAt(b *backend.Backend, cfg engine.ChainsConfig, theta []float32) (*engine.TemperedChains, error) {
+	t, err := engine.NewTemperedChains(b, cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +49,7 @@ const maxComparedScans = 1 << 12
 
 // sampleChains runs scans until there are enough samples: after o.Burn scans, it takes every o.Gap-th. All scans after the burn-in are used
 // to compare the chains. After an error, it also returns the samples so far.
-func (sm Sampler) sampleChains(ctx context.Context, t *engine.Trainer, o DrawOptions, c chainOptions) (*Samples, error) {
+func (sm Sampler) sampleChains(ctx context.Context, t *engine.TemperedChains, o DrawOptions, c chainOptions) (*Samples, error) {
 	out := &Samples{}
 	dim, sampler := t.Dim(), sm.model.Config.Sampler
 	if !sampler.Adjusted() {

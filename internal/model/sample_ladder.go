@@ -66,7 +66,7 @@ func (sm Sampler) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.Samp
 	if g, ok := energy.(models.GradientOnly); ok {
 		return engine.SamplerConfig{}, advice.Keyf("model", "only the gradient of its energy is known (its value is %s), want an energy to temper", g.GradientOnly())
 	}
-	cfg := engine.SamplerConfig{Spec: m.chains.Spec, Tempering: m.chains.Tempering.WithDefaults(), StepsBefore: w.Step, Start: sm.initialAdaptation(w), Beside: w.trainer}
+	cfg := engine.SamplerConfig{Spec: m.chains.Spec, Tempering: m.chains.Tempering.WithDefaults(), StepsBefore: w.Step, Start: sm.initialAdaptation(w), Beside: w.chains}
 	if cfg.Spec.Rungs < 2 {
 		cfg.Tempering.Rungs, cfg.Tempering.Betas, cfg.Tempering.Path, cfg.Tempering.Ladder = MeasuredRungs(m), nil, "linear", "adaptive"
 		cfg.Spec.Rungs = cfg.Tempering.Rungs
@@ -223,7 +223,7 @@ func (sm Sampler) CompileLadderAhead(b *backend.Backend, t *engine.Trainer) erro
 
 // Temper adapts a ladder to the learner's model and measures it, see [sampling.Temper]. Seed 0 derives one from the experiment's that differs from
 // the training.
-func (sm Sampler) Temper(ctx context.Context, b *backend.Backend, l engine.Learner, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
+func (sm Sampler) Temper(ctx context.Context, b *backend.Backend, l Trained, seed uint64, o sampling.TemperOptions) (*sampling.Tempering, error) {
 	m := sm.model
 	if m.Kind() == Conditional {
 		return nil, errNeedsContexts

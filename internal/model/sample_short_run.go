@@ -57,7 +57,7 @@ func (sm Sampler) ContinuesBuffer() bool {
 }
 
 // BufferStates returns the states of a learner's replay buffer, [size·dim]: those of the first group, whose model is evaluated.
-func BufferStates(l engine.Learner) ([]float32, error) {
+func BufferStates(l Trained) ([]float32, error) {
 	cut, err := l.Cut()
 	if err != nil {
 		return nil, fmt.Errorf("replay buffer: %w", err)
@@ -139,7 +139,7 @@ func (sm Sampler) sampleShortRun(ctx context.Context, b *backend.Backend, w Snap
 	if o.Trajectory {
 		return nil, errors.New("trajectory: every sample of a short-run model is the end of its own chain, leave it out")
 	}
-	// Every call of the trainer restarts all chains, and makes all their steps.
+	// Every scan restarts all chains, and makes all their steps.
 	cfg := sm.chainsConfig(w, o.Seed, engine.LargestPart(sm.model.chains.Spec.Chains, max(1, o.parts)))
 	cfg.Spec.Sampler.Steps *= max(1, o.Burn)
 	cfg.Spec.Loss.Compat = "none"
@@ -172,8 +172,8 @@ func (sm Sampler) sampleShortRun(ctx context.Context, b *backend.Backend, w Snap
 }
 
 // continueStarts returns the ends of chains from o.starts. Once these are used up they serve again, with one more scan each time.
-func continueStarts(ctx context.Context, b *backend.Backend, cfg engine.TrainerConfig, theta []float32, o DrawOptions) (*Samples, error) {
-	t, err := engine.NewTrainer(b, cfg)
+func continueStarts(ctx context.Context, b *backend.Backend, cfg engine.ChainsConfig, theta []float32, o DrawOptions) (*Samples, error) {
+	t, err := engine.NewTemperedChains(b, cfg)
 	if err != nil {
 		return nil, err
 	}

@@ -29,7 +29,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
-// Config configures a training, without its data.
+// Config configures a training, without its data. With only Network and Base, a [Descent] holds the parameters and evaluates their energies.
 type Config struct {
 	Network   models.Network // an Energy or a Field, depending on the loss
 	Base      models.Density // E = f − log base; nil for E = f

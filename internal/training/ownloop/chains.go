@@ -41,11 +41,11 @@ type Options struct {
 // Chains are the chains of a model, with weights that the caller sets. They are not safe for concurrent use.
 type Chains struct {
 	Options
-	model   *model.Model
-	backend *backend.Backend
-	driven  model.Driven
-	trainer *engine.Trainer // of driven
-	search  search
+	model    *model.Model
+	backend  *backend.Backend
+	driven   model.Driven
+	tempered *engine.TemperedChains // of driven
+	search   search
 
 	verified bool // the replicas have made a step, whose results were compared
 	recorder *training.Recorder
@@ -59,14 +59,14 @@ func New(m *model.Model, b *backend.Backend, o Options) (*Chains, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Chains{Options: o, model: m, backend: b, driven: d, trainer: d.Trainer(), search: newSearch(m, o.Group),
+	return &Chains{Options: o, model: m, backend: b, driven: d, tempered: d.Chains(), search: newSearch(m, o.Group),
 		recorder: training.NewRecorder(m.Config), began: time.Now()}, nil
 }
 
 // Close frees the device memory.
 func (c *Chains) Close() {
 	c.search.programs.Close()
-	c.trainer.Close()
+	c.tempered.Close()
 }
 
 // Start draws the first states. theta are the weights, in the flat order of the network's parameters. A conditional model needs a context
@@ -113,7 +113,7 @@ func (c *Chains) Step(ctx context.Context, starts, contexts []float32) ([]float3
 	negatives, err := c.driven.Negatives()
 	if i := slices.IndexFunc(negatives, notFinite); i >= 0 {
 		return nil, fmt.Errorf("step %d: chain %d is %w (%v): use a lower sampler.step_size, or sampler.kind: mala, and give the chains new starts",
-			report.Step, i/c.trainer.Dim(), ErrNotFinite, negatives[i])
+			report.Step, i/c.tempered.Dim(), ErrNotFinite, negatives[i])
 	}
 	if err != nil || starts != nil {
 		return negatives, err
@@ -122,7 +122,7 @@ func (c *Chains) Step(ctx context.Context, starts, contexts []float32) ([]float3
 }
 
 // Steps returns the number of finished steps.
-func (c *Chains) Steps() int { return c.trainer.Step() }
+func (c *Chains) Steps() int { return c.tempered.Step() }
 
 // Negatives returns the states of the target rung, [chains·dim].
 func (c *Chains) Negatives() ([]float32, error) { return c.driven.Negatives() }
@@ -185,11 +185,11 @@ func (c *Chains) checkStates(name string, x []float32) error {
 	if len(x) == 0 {
 		return nil
 	}
-	ladder := c.trainer.Rungs() * c.trainer.Dim()
-	if len(x)%ladder != 0 || len(x)/ladder > c.trainer.Chains() {
-		return fmt.Errorf("%s: %d numbers, want %d for each of at most %d ladders", name, len(x), ladder, c.trainer.Chains())
+	ladder := c.tempered.Rungs() * c.tempered.Dim()
+	if len(x)%ladder != 0 || len(x)/ladder > c.tempered.Chains() {
+		return fmt.Errorf("%s: %d numbers, want %d for each of at most %d ladders", name, len(x), ladder, c.tempered.Chains())
 	}
-	row := func(i int) int { return i / c.trainer.Dim() % (len(x) / ladder) }
+	row := func(i int) int { return i / c.tempered.Dim() % (len(x) / ladder) }
 	if i := slices.IndexFunc(x, notFinite); i >= 0 {
 		return fmt.Errorf("%s: row %d is %w (%v)", name, row(i), ErrNotFinite, x[i])
 	}
@@ -209,8 +209,8 @@ func (c *Chains) checkStates(name string, x []float32) error {
 // checkContexts checks the contexts of some ladders.
 func (c *Chains) checkContexts(x []float32) error {
 	width := c.model.Contexts().Dim()
-	if len(x) > 0 && (width == 0 || len(x)%width != 0 || len(x)/width > c.trainer.Chains()) {
-		return fmt.Errorf("context: %d numbers, want %d for each of at most %d ladders", len(x), width, c.trainer.Chains())
+	if len(x) > 0 && (width == 0 || len(x)%width != 0 || len(x)/width > c.tempered.Chains()) {
+		return fmt.Errorf("context: %d numbers, want %d for each of at most %d ladders", len(x), width, c.tempered.Chains())
 	}
 	if i := slices.IndexFunc(x, notFinite); i >= 0 {
 		return fmt.Errorf("context: row %d is %w (%v)", i/width, ErrNotFinite, x[i])
@@ -226,9 +226,9 @@ var lossKeys = []string{"loss", "grad_norm", "learning_rate"}
 
 // record adds the record of the steps since the last one. If there are too many, it drops every second one in the earlier half.
 func (c *Chains) record(report engine.Report) {
-	rec := c.recorder.Record(report, c.trainer, time.Since(c.began).Seconds())
+	rec := c.recorder.Record(report, c.tempered, time.Since(c.began).Seconds())
 	rec.Values = slices.DeleteFunc(rec.Values, func(v runlog.Value) bool { return slices.Contains(lossKeys, v.Key) })
-	c.trainer.ResetPairs()
+	c.tempered.ResetPairs()
 	if c.records = append(c.records, rec); len(c.records) <= maxRecords {
 		return
 	}

@@ -98,7 +98,7 @@ var adaptedTensors = []string{"betas", "step_log"}
 // cutFor returns the checkpoint of the training of m with the weights and the chains as they are now, and a new optimizer. A conditional
 // training has a ladder for each row of the data instead of these chains, and only gets what they have adapted.
 func (c *Chains) cutFor(m *model.Model) (checkpoint.Cut, error) {
-	theta, err := c.trainer.Weights()
+	theta, err := c.tempered.Weights()
 	if err != nil {
 		return checkpoint.Cut{}, err
 	}

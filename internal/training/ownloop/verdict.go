@@ -46,9 +46,9 @@ type Diagnosis struct {
 func (c *Chains) Diagnose(ctx context.Context, scans int) (d Diagnosis, err error) {
 	sampler, caller := c.model.Config.Sampler, advice.CallerOf(ctx)
 	switch disturbed := c.driven.Disturbed(forgettingSteps); {
-	case float64(disturbed) > maxDisturbedShare*float64(c.trainer.Chains()):
+	case float64(disturbed) > maxDisturbedShare*float64(c.tempered.Chains()):
 		d = Diagnosis{Status: StatusDisturbed, Verdict: c.describeDisturbed(disturbed)}
-	case c.trainer.Rungs() == 1:
+	case c.tempered.Rungs() == 1:
 		d = verdictOf(tempering.StatusUnknown, "chains on one rung cannot show whether they have found all modes; do: use %s", caller.Spell("tempering.rungs", 6))
 	case c.model.Contexts().Dim() > 0:
 		d, err = c.diagnoseContexts(ctx, scans)
@@ -74,7 +74,7 @@ func (c *Chains) warnOfMassBeyondWall(ctx context.Context, r *tempering.Round, d
 	if c.search.terms == nil || r.LogZ == nil || !r.Comparable() {
 		return nil
 	}
-	samples, err := c.trainer.TargetChains()
+	samples, err := c.tempered.TargetChains()
 	if err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func verdictOf(status tempering.Status, format string, args ...any) Diagnosis {
 }
 
 func (c *Chains) describeDisturbed(n int) string {
-	text := fmt.Sprintf("not in equilibrium: %d of the %d negatives descend from a state or a context that was changed, or from a fresh start", n, c.trainer.Chains())
+	text := fmt.Sprintf("not in equilibrium: %d of the %d negatives descend from a state or a context that was changed, or from a fresh start", n, c.tempered.Chains())
 	if c.model.Config.Tempering.Fresh() {
 		return text + ", and not from a later draw of the reference; do: for samples of the model, raise tempering.scans, or make steps without changes"
 	}
@@ -111,7 +111,7 @@ func (c *Chains) temperOptions(scans int) sampling.TemperOptions {
 
 // measure runs a ladder like that of the chains, with an exact kernel.
 func (c *Chains) measure(ctx context.Context, scans int) (*tempering.Round, error) {
-	t, err := c.model.Sampler().Temper(c.job(ctx), c.backend, c.trainer, 0, c.temperOptions(scans))
+	t, err := c.model.Sampler().Temper(c.job(ctx), c.backend, c.tempered, 0, c.temperOptions(scans))
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func (c *Chains) measure(ctx context.Context, scans int) (*tempering.Round, erro
 
 // measureLogZ is measure on a linear path, which the chains may lack. It also draws some states.
 func (c *Chains) measureLogZ(ctx context.Context, scans, samples int) (*sampling.Tempering, error) {
-	w, err := model.SnapshotOf(c.trainer)
+	w, err := model.SnapshotOf(c.tempered)
 	if err != nil {
 		return nil, err
 	}
@@ -139,7 +139,7 @@ func (c *Chains) measureLogZ(ctx context.Context, scans, samples int) (*sampling
 
 // solve answers for the contexts x [n·context] of a conditional model.
 func (c *Chains) solve(ctx context.Context, x []float32, o contexts.Options) ([]contexts.Result, error) {
-	w, err := model.SnapshotOf(c.trainer)
+	w, err := model.SnapshotOf(c.tempered)
 	if err != nil {
 		return nil, err
 	}
@@ -154,8 +154,8 @@ func (c *Chains) solve(ctx context.Context, x []float32, o contexts.Options) ([]
 
 // diagnoseContexts judges a conditional model, whose ladders have different distributions, by several ladders for some of their contexts.
 func (c *Chains) diagnoseContexts(ctx context.Context, scans int) (Diagnosis, error) {
-	width, n := c.model.Contexts().Dim(), min(judgedContexts, c.trainer.Chains())
-	ladder := func(i int) int { return i * c.trainer.Chains() / n }
+	width, n := c.model.Contexts().Dim(), min(judgedContexts, c.tempered.Chains())
+	ladder := func(i int) int { return i * c.tempered.Chains() / n }
 	var x []float32
 	for i := range n {
 		x = append(x, c.Contexts()[ladder(i)*width:][:width]...)
@@ -167,9 +167,9 @@ func (c *Chains) diagnoseContexts(ctx context.Context, scans int) (Diagnosis, er
 	if i := slices.IndexFunc(results, func(r contexts.Result) bool { return r.Doubt != "" }); i >= 0 {
 		return verdictOf(tempering.StatusDoesNotMix, "at the context of chain %d, %s", ladder(i), results[i].Doubt), nil
 	}
-	restarts := c.trainer.Stats().Restarts
-	if restarts < uint64(c.trainer.Chains()) {
-		return verdictOf(tempering.StatusTooShort, "%d restarts of %d ladders in %d steps; do: make more steps", restarts, c.trainer.Chains(), c.Steps()), nil
+	restarts := c.tempered.Stats().Restarts
+	if restarts < uint64(c.tempered.Chains()) {
+		return verdictOf(tempering.StatusTooShort, "%d restarts of %d ladders in %d steps; do: make more steps", restarts, c.tempered.Chains(), c.Steps()), nil
 	}
 	return verdictOf(tempering.StatusMixes, "%d restarts, and ladders agree at each of %d of the contexts", restarts, n), nil
 }
