@@ -174,7 +174,7 @@ func (t *TemperedChains) adaptSizes(out []float64, eps float64) []float64 {
 		}
 	}
 	for k, f := range t.factors() {
-		out[k] = min(out[k]*f, sp.longest())
+		out[k] = min(out[k]*f, sp.maxStepSize())
 	}
 	return out
 }
@@ -200,10 +200,10 @@ func (t *TemperedChains) observeSteps(r Result) {
 	for k := range t.cfg.Spec.drawn() / t.cfg.Spec.Chains { // independent draws have no step size
 		accept[k] = math.NaN()
 	}
-	if longest := t.cfg.Spec.longest(); !math.IsInf(longest, 1) {
+	if limit := t.cfg.Spec.maxStepSize(); !math.IsInf(limit, 1) {
 		target := t.cfg.Spec.Sampler.TargetAccept()
 		for k, size := range t.StepSizes() { // a step size at its maximum cannot adapt further
-			if size >= longest && accept[k] > target {
+			if size >= limit && accept[k] > target {
 				accept[k] = target
 			}
 		}

@@ -30,10 +30,10 @@ func CompileSamplerAhead(b *backend.Backend, cfg SamplerConfig, theta []float32)
 
 // scansAhead starts to compile the programs of the scans.
 func (g *group) scansAhead() {
-	if g.asked {
+	if g.compiling {
 		return
 	}
-	g.asked = true
+	g.compiling = true
 	for i, s := range g.heldShards() {
 		s.Ahead()
 		if g.onGPU() && g.spec.noisy() != nil && !g.noSwaps {

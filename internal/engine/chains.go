@@ -73,18 +73,18 @@ type TemperedChains struct {
 	perm []int32     // sweep decided from the last scan's energies, not yet applied to the device's rows
 	// weights of the negatives after this sweep, see Draw.Weights; nil if they are all equal.
 	weights []float32
-	swept   sweepNote
+	swept   lastSweep
 	// nextDraw says where the next scan starts. It is [TemperedChains.draw], to which a trainer and driven chains add their own starts.
 	nextDraw func(given *buffer.Plan) (Draw, buffer.Plan, error)
 
 	shortSteps bool // the current scan has them, see [Trainer.laterScan]
 	replays    bool // the shards have made the scan and its swaps already, see [Sampler.replayScan]
 	given      bool // the first weights come from the caller, and may be those of a trained model
-	strange    bool // since the start, a scan has found an energy that is not finite, apart from the draws of rung 0
+	nonFinite  bool // since the start, a scan has found an energy that is not finite, apart from the draws of rung 0
 }
 
-// sweepNote has the results of the last sweep for the next report.
-type sweepNote struct {
+// lastSweep has the results of the last sweep for the next report.
+type lastSweep struct {
 	time      time.Duration
 	restarted []bool  // [B]
 	perm      []int32 // how the walkers moved
@@ -148,7 +148,7 @@ func (t *TemperedChains) scanFrom(draw Draw, plan buffer.Plan, commit bool) (Res
 	if err != nil {
 		return Result{}, err
 	}
-	t.strange = t.strange || r.NonFinite > 0 || !stats.AllFinite(r.V[min(t.cfg.Spec.drawn(), len(r.V)):])
+	t.nonFinite = t.nonFinite || r.NonFinite > 0 || !stats.AllFinite(r.V[min(t.cfg.Spec.drawn(), len(r.V)):])
 	return r, t.sweep(r, plan, commit)
 }
 
@@ -175,7 +175,7 @@ func (t *TemperedChains) sweep(r Result, plan buffer.Plan, commit bool) error {
 		if err != nil {
 			return fmt.Errorf("engine: %w", err)
 		}
-		t.swept = sweepNote{time.Since(start), swept.Restarted, swept.Perm}
+		t.swept = lastSweep{time.Since(start), swept.Restarted, swept.Perm}
 		if restarted = swept.Restarted; t.cfg.Spec.noisy() == nil {
 			t.perm = swept.Perm
 		}

@@ -138,7 +138,7 @@ func (s Spec) packRecords(records []scanRecord) (out []byte, err error) {
 }
 
 // unpackRecords is the inverse of packRecords.
-func (s Spec) unpackRecords(data []byte, wants []wanted) (records []scanRecord, err error) {
+func (s Spec) unpackRecords(data []byte, wants []recordKind) (records []scanRecord, err error) {
 	in := &recordReader{data: data}
 	statistics := s.Chains * (1 + len(diagnostics.NewStatistics(s.Seed, s.comparedDim()).Names()))
 	var before []float64

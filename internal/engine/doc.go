@@ -23,10 +23,10 @@
 // and a sweep then decides their swaps. A cut is a checkpoint.
 //
 // A group is the shards that train one model. Each shard holds some of the chains on one device, and the processes of a group reach each
-// other by a [Mesh]. A step depends only on the seed, the step's number and the state, so the bits do not depend on how the chains are
-// divided into shards, or on interruptions.
+// other by a [Mesh]. A step depends only on the seed, the step's number, the state and the [Layout], since each shard has its own random
+// numbers. So the bits change with the division into shards, but not with the processes that hold these, or with interruptions.
 //
-// The other packages of this floor:
+// The packages below this one:
 //
 //	learn       from a loss to new parameters; it has no chains
 //	explore     the steps of chains on one device; it has no loss
@@ -36,6 +36,6 @@
 //	collective  reduces and broadcasts vectors between processes
 //	plan        estimates memory, messages and time before a training
 //
-// The floor may import internal/energy, internal/fit, the parts in pkg and the ground. It knows no experiment and reads no file of data:
+// They may import internal/energy, internal/fit, the parts in pkg and what these import. They know no experiment and read no file of data:
 // internal/model fills a [TrainerConfig], and internal/training calls the steps.
 package engine

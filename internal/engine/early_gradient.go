@@ -69,7 +69,7 @@ func (t *Trainer) beginNextStep(scan uint64, step int, live []int32, local Resul
 	if err != nil {
 		return err
 	}
-	g.early.sent, err = g.learning.contribute(g.call+1, true, g.teacher(step, t.learning.paced(step), inputs))
+	g.early.sent, err = g.learning.contribute(g.call+1, true, g.runnerOf(step, t.learning.paced(step), inputs))
 	return err
 }
 

@@ -34,13 +34,13 @@ type State struct {
 type group struct {
 	*parameters
 	positions
-	spec     Spec
-	shards   []*explore.Chains // one for each place; nil for shards in other processes
-	trained  uint64            // the last call that made an optimizer step
-	asked    bool              // the programs of the scans have been requested
-	noSwaps  bool              // see [tempering.Config.NoSwaps]
-	sharesV0 bool              // all processes need V0, not only the lead
-	early    earlyGradient
+	spec      Spec
+	shards    []*explore.Chains // one for each place; nil for shards in other processes
+	trained   uint64            // the last call that made an optimizer step
+	compiling bool              // the programs of the scans have been requested
+	noSwaps   bool              // see [tempering.Config.NoSwaps]
+	sharesV0  bool              // all processes need V0, not only the lead
+	early     earlyGradient
 
 	betas, steps []float32   // of the rungs; their σ in place of β if they are noise levels
 	past         *pastModels // nil if all rungs have the current parameters

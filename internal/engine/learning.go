@@ -18,7 +18,7 @@ type learning struct {
 	*parameters
 	rate schedules.Schedule
 	pace pace
-	// unshared says that this process has all shards, and spares the copies of the parameters that others would need.
+	// unshared says that this process has all shards, and skips the copies of the parameters that others would need.
 	unshared bool
 }
 
@@ -40,14 +40,14 @@ func newLearning(p *parameters, sync bool, travel averaging.Config) (_ *learning
 	return l, nil
 }
 
-// teach runs a program on the input of a shard.
-type teach func(shard int, run func([]programs.Input) ([]float32, error)) ([]float32, error)
+// shardRunner runs a program on the input of a shard.
+type shardRunner func(shard int, run func([]programs.Input) ([]float32, error)) ([]float32, error)
 
 // learn makes an optimizer step: the lead by itself, or from the gradients of all shards. These add up to the gradient, or their mean is
 // the gradient if each shard has its own loss. sent is the result of an earlier [learning.contribute] for this step, which replaces
 // from; else nil. All shards get the scores. If there are several, they also get numbers by which they can tell that they have the same
 // parameters: these themselves, or the scores if the parameters stay on the devices.
-func (l *learning) learn(rate float64, step int, all, mean bool, from teach, sent *contribution) (witness, scores []float32, err error) {
+func (l *learning) learn(rate float64, step int, all, mean bool, from shardRunner, sent *contribution) (witness, scores []float32, err error) {
 	all = all && len(l.places) > 1
 	l.stepCalls = [2]uint64{l.stepCalls[1], l.call}
 	if err := l.prepare(step); err != nil {
@@ -172,7 +172,7 @@ func (c *contribution) release() {
 }
 
 // gradientOf returns the gradient and the scores of shard i: on the device, or as counted if the host has computed them.
-func (l *learning) gradientOf(i int, from teach) (gradient *tensors.Tensor, counted []float32, err error) {
+func (l *learning) gradientOf(i int, from shardRunner) (gradient *tensors.Tensor, counted []float32, err error) {
 	counted, err = from(i, func(in []programs.Input) ([]float32, error) {
 		out, err := l.theta.Device.Run(l.theta.Gradient(in))
 		if err == nil {
@@ -184,7 +184,7 @@ func (l *learning) gradientOf(i int, from teach) (gradient *tensors.Tensor, coun
 }
 
 // contribute computes the gradients of all local shards, or only that of the lead, and begins their reduction in a call.
-func (l *learning) contribute(call uint64, all bool, from teach) (*contribution, error) {
+func (l *learning) contribute(call uint64, all bool, from shardRunner) (*contribution, error) {
 	computed, plan := l.computes("gradient"), l.plan(all, l.theta.Size)
 	if l.onDevices() {
 		defer computed()

@@ -44,7 +44,7 @@ func (l *learning) indexAt(place int) int { return (l.layout.Lead() + place) % l
 
 // sumLocalShards computes the gradients of the local shards in turn, and adds them as soon as the tree allows: n shards on one card need
 // the workspace of one, and 1 + log₂ n gradients. It waits for no other replica.
-func (l *learning) sumLocalShards(plan *collective.Step, from teach) (*contribution, error) {
+func (l *learning) sumLocalShards(plan *collective.Step, from shardRunner) (*contribution, error) {
 	c := &contribution{}
 	for _, source := range plan.Sources {
 		first := len(c.subtrees)
@@ -75,7 +75,7 @@ func (l *learning) sumLocalShards(plan *collective.Step, from teach) (*contribut
 }
 
 // gradientOn returns the gradient and the scores of shard i on the device.
-func (l *learning) gradientOn(i int, from teach) (gradient *tensors.Tensor, err error) {
+func (l *learning) gradientOn(i int, from shardRunner) (gradient *tensors.Tensor, err error) {
 	gradient, counted, err := l.gradientOf(i, from)
 	if counted != nil && err == nil { // the host has computed it
 		return l.upload(counted)

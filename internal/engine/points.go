@@ -82,7 +82,7 @@ func atPoints[T float32 | float64](ctx context.Context, b *backend.Backend, comp
 		return []*Node{energy, gradient}
 	}
 	d := programs.On(b, compiled)
-	if weights.DType() == dtypes.Float32 { // A network is evaluated where its chains would be, which on a CPU spares the compilation.
+	if weights.DType() == dtypes.Float32 { // A network is evaluated where its chains would be, which on a CPU avoids the compilation.
 		const judgedPoints = 64
 		in := []programs.Input{programs.Shaped("theta", dtypes.Float32, len(theta)), programs.Shaped("x", dtypes.Float32, judgedPoints, e.Dim())}
 		d = d.ForChains(programs.New("energies", d.Of(gradients), in, func(n programs.Nodes) []*Node { return build(n, n["x"]) }))

@@ -160,7 +160,7 @@ func (s *Sampler) describeExplorer(r *tempering.Round) {
 	sp := s.t.cfg.Spec
 	r.Unadjusted, r.Settles, r.Discrete = !sp.Sampler.Adjusted(), sp.Sampler.Settles(), sp.Sampler.Discrete()
 	r.Slices, r.SingleMatrices, r.RhoV = sp.Sampler.Slices, models.SingleMatrices(sp.Network), s.t.Exploration()
-	if slices.Max(r.StepSizes) < sp.longest() { // Step sizes at the maximum may accept more.
+	if slices.Max(r.StepSizes) < sp.maxStepSize() { // Step sizes at the maximum may accept more.
 		r.TargetAccept = sp.Sampler.TargetAccept()
 	}
 }

@@ -53,11 +53,11 @@ type scanRecord struct {
 	Statistics          []float64 // of these states, [L·statistics]; nil unless wanted
 }
 
-// wanted says what the record of a scan has about the target rung.
-type wanted = byte
+// recordKind says what the record of a scan has about the target rung.
+type recordKind = byte
 
 const (
-	wantsNothing wanted = iota
+	wantsNothing recordKind = iota
 	wantsTargets
 	wantsStatistics
 )
@@ -71,7 +71,7 @@ func newShardLadders(whole *TemperedChains, shard int) *shardLadders {
 	cfg.Tempering.Chains, cfg.Layout = sp.Chains, Layout{}
 	alone := newShardGroup(Layout{Placement: "ladder", Split: 1, Rungs: sp.Rungs, Chains: sp.Chains, Groups: 1}, shard, nil, nil)
 	weights := &parameters{shardGroup: alone, theta: g.theta, programs: g.programs}
-	own := &group{parameters: weights, positions: newPositions(*sp, alone.places, 1), spec: *sp, shards: []*explore.Chains{g.shards[shard]}, asked: true}
+	own := &group{parameters: weights, positions: newPositions(*sp, alone.places, 1), spec: *sp, shards: []*explore.Chains{g.shards[shard]}, compiling: true}
 	if sp.Context > 0 {
 		own.contexts = g.contexts[first*sp.Context : end*sp.Context]
 	}
@@ -218,7 +218,7 @@ func (l *shardLadders) run(s span) (records []scanRecord, err error) {
 }
 
 // scan makes one scan with its swaps.
-func (l *shardLadders) scan(want wanted) (scanRecord, error) {
+func (l *shardLadders) scan(want recordKind) (scanRecord, error) {
 	t := l.t
 	r, err := t.group.Scan(t.scan, Draw{Perm: t.perm})
 	if err != nil {

@@ -26,8 +26,8 @@ const (
 
 // A span is some consecutive scans.
 type span struct {
-	From  uint64   // the number of the first one since the start
-	Wants []wanted // for each scan
+	From  uint64       // the number of the first one since the start
+	Wants []recordKind // for each scan
 }
 
 func (s span) end() uint64 { return s.From + uint64(len(s.Wants)) }
@@ -38,14 +38,14 @@ type spans struct {
 	epoch   uint64
 	shards  []placedShard
 	pending [][]scanRecord // [shard][scan], made and not yet recorded
-	wants   []wanted       // of these scans
+	wants   []recordKind   // of these scans
 	targets []float32      // of the last recorded scan, [B·dim]; nil if its records lack them
 }
 
 // placedShard is a shard during a round. The sampler's own copy of its ladders stays behind while another process makes their scans.
 type placedShard struct {
 	*shardLadders
-	lent    bool      // another process has made its last scans
+	remote  bool      // another process has made its last scans
 	updated time.Time // when the own copy was last up to date
 }
 
@@ -248,7 +248,7 @@ func (p *spans) run(i int, next span, states bool) (records []scanRecord, err er
 		var err error
 		if ask == nil || shard.t.scan == rest.end() {
 			made, err = shard.run(rest)
-			shard.lent = shard.lent && ask != nil
+			shard.remote = shard.remote && ask != nil
 		} else {
 			made, err = shard.runThere(i, rest, states, ask)
 		}
@@ -287,14 +287,14 @@ func (shard *placedShard) verify(i int, next span, ask func([]byte) ([]byte, err
 	if err == nil && !bytes.Equal(packed, answer.Records) {
 		err = errors.New("it computes other numbers than the lead: want the same model, kernel and kind of device")
 	}
-	shard.lent = err == nil
+	shard.remote = err == nil
 	return own, err
 }
 
 // runThere has another process make a span. It sends the own copy of the ladders only if that process lacks them.
 func (shard *placedShard) runThere(i int, next span, states bool, ask func([]byte) ([]byte, error)) (_ []scanRecord, err error) {
 	task, answer := shardTask{Shard: i, Epoch: shard.epoch, Span: next, WantsState: states}, shardAnswer{Missing: true}
-	if shard.lent {
+	if shard.remote {
 		if answer, err = askShard(ask, task); err != nil {
 			return nil, err
 		}
@@ -315,6 +315,6 @@ func (shard *placedShard) runThere(i int, next span, states bool, ask func([]byt
 	if err != nil {
 		return nil, err
 	}
-	shard.lent = true
+	shard.remote = true
 	return records, nil
 }

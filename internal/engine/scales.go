@@ -146,8 +146,8 @@ func (l *learningScales) unpack(factors, widths, sums []float64) error {
 		return nil
 	}
 	each := 3*dim + size
-	walking := (len(sums) - 1) / each
-	if walking < 1 || walking > k || len(sums) != 1+walking*each {
+	moving := (len(sums) - 1) / each
+	if moving < 1 || moving > k || len(sums) != 1+moving*each {
 		return fmt.Errorf("scale_sums: %d numbers, want 1 and %d for each rung", len(sums), each)
 	}
 	next := func(n int) (v []float64) {
@@ -155,7 +155,7 @@ func (l *learningScales) unpack(factors, widths, sums []float64) error {
 		return v
 	}
 	l.scans = next(1)[0]
-	l.mean, l.means, l.variance, l.slopes = next(walking*dim), next(walking*dim), next(walking*dim), next(walking*size)
+	l.mean, l.means, l.variance, l.slopes = next(moving*dim), next(moving*dim), next(moving*dim), next(moving*size)
 	return nil
 }
 
@@ -170,24 +170,24 @@ func (t *TemperedChains) learnScales() {
 	}
 	if l.scans >= minScansForScales {
 		sp, e := t.cfg.Spec, t.cfg.Spec.explored()
-		dim, walking := sp.dim(), len(l.mean)/sp.dim()
+		dim, moving := sp.dim(), len(l.mean)/sp.dim()
 		l.next = slices.Clone(l.now)
-		for k := range walking {
+		for k := range moving {
 			one := Scale{Width: make([]float64, dim)}
 			for i := range dim {
 				at := k*dim + i
 				mean := l.mean[at] / l.scans
 				one.Width[i] = math.Sqrt(l.variance[at]/l.scans + max(0, l.means[at]/l.scans-float64(mean*mean)))
 				if !(one.Width[i] > 0) || math.IsInf(one.Width[i], 0) {
-					one.Width[i] = l.now[sp.Rungs-walking+k].Width[i]
+					one.Width[i] = l.now[sp.Rungs-moving+k].Width[i]
 				}
 			}
 			if e.Factored() {
-				size := len(l.slopes) / walking
+				size := len(l.slopes) / moving
 				one.Factor = backend.Single(factorOf(l.slopes[k*size:(k+1)*size], 1/l.scans, one.Width, float64(sp.Chains)*(1+l.scans/4)))
 			}
 			one.Width = backend.Single(one.Width)
-			l.next[sp.Rungs-walking+k] = one
+			l.next[sp.Rungs-moving+k] = one
 		}
 	}
 	l.scans, l.mean, l.means, l.variance, l.slopes = 0, nil, nil, nil, nil
@@ -276,8 +276,8 @@ const maxLog = 10 * math.Ln2
 // A longer trajectory returns towards the start.
 const quarterTurn = math.Pi / 2
 
-// longest returns the largest step size in learnt scales; +Inf if there is no limit.
-func (s Spec) longest() float64 {
+// maxStepSize returns the largest step size in learnt scales; +Inf if there is no limit.
+func (s Spec) maxStepSize() float64 {
 	if l := s.Sampler.LeapfrogSteps; s.Sampler.Mass.Adapts() && l > 0 {
 		return quarterTurn / float64(l)
 	}

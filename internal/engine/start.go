@@ -41,7 +41,7 @@ func (t *TemperedChains) startAt(ctx context.Context, theta []float32) error {
 	if err := t.placeFirstStates(rows, columns); err != nil {
 		return err
 	}
-	if strange, err := t.startWith(theta, rows); err != nil || !strange || sp.FromData {
+	if nonFinite, err := t.startWith(theta, rows); err != nil || !nonFinite || sp.FromData {
 		return err
 	}
 	if redrawn, err := t.redrawStarts(theta, rows, columns); err != nil || !redrawn {
@@ -84,9 +84,9 @@ func confine(sp *Spec, into []float32, state []float64) {
 	sp.Domain.Fold(into[:len(state)])
 }
 
-// startWith makes the first scans from given states of all columns. strange reports whether they found an energy that is not finite; it is
+// startWith makes the first scans from given states of all columns. nonFinite reports whether they found an energy that is not finite; it is
 // the same in all processes of a group.
-func (t *TemperedChains) startWith(theta, rows []float32) (strange bool, err error) {
+func (t *TemperedChains) startWith(theta, rows []float32) (nonFinite bool, err error) {
 	sp := t.cfg.Spec
 	live, pool := rows, []float32(nil)
 	if sp.pooled() {
@@ -106,7 +106,7 @@ func (t *TemperedChains) startWith(theta, rows []float32) (strange bool, err err
 			return false, err
 		}
 	}
-	return t.strange, nil
+	return t.nonFinite, nil
 }
 
 // begin resets everything to the first step, with the given weights, states of the chains, and states of the replay buffer. It makes no scan.
@@ -119,7 +119,7 @@ func (t *TemperedChains) begin(theta, live, pool []float32) error {
 	if err := t.group.Load(first); err != nil {
 		return err
 	}
-	t.perm, t.strange = identityPerm(t.cfg.Spec.rows()), false
+	t.perm, t.nonFinite = identityPerm(t.cfg.Spec.rows()), false
 	t.equalWeights()
 	return t.setSteps(0)
 }

@@ -42,7 +42,7 @@ func (g *learningGroup) Train(scan uint64, step int, lr float64, positives []flo
 		}
 		return g.trainAlone(scan, step, g.theta.Learn(lr, step, g.inputs(0, step, inputs[0])), draws[0])
 	}
-	return g.trainShards(scan, step, lr, g.teacher(step, lr, inputs), sent, d.Perm, draws)
+	return g.trainShards(scan, step, lr, g.runnerOf(step, lr, inputs), sent, d.Perm, draws)
 }
 
 // Scan explores once without training: sweep → draw → explore.

@@ -11,7 +11,7 @@ import (
 // This file has the step of a group whose shards exchange gradients and energies.
 
 // trainShards learns from the gradients of all shards, and then explores. sent has those that were computed early; nil if none were.
-func (g *learningGroup) trainShards(scan uint64, step int, lr float64, from teach, sent *contribution, perm []int32, draws []explore.Draw) (Result, error) {
+func (g *learningGroup) trainShards(scan uint64, step int, lr float64, from shardRunner, sent *contribution, perm []int32, draws []explore.Draw) (Result, error) {
 	witness, scores, err := g.learning.learn(lr, step, g.onAll, false, from, sent)
 	if err != nil {
 		return Result{}, err
@@ -26,8 +26,8 @@ func (g *learningGroup) trainShards(scan uint64, step int, lr float64, from teac
 	return r, err
 }
 
-// teacher returns the function with which the local shards learn from their inputs in a step.
-func (g *learningGroup) teacher(step int, lr float64, inputs []stepInput) teach {
+// runnerOf returns the function with which the local shards learn from their inputs in a step.
+func (g *learningGroup) runnerOf(step int, lr float64, inputs []stepInput) shardRunner {
 	return func(i int, run func([]programs.Input) ([]float32, error)) ([]float32, error) {
 		if g.counting != nil {
 			return g.learnCounts(i, step, lr, inputs[i])
@@ -55,8 +55,8 @@ func (g *group) shareResults(scan uint64, perm []int32, found []explore.Found, a
 	hash := g.agreed.hash(scan, perm)
 	for i := range g.heldShards() {
 		f := found[i]
-		told := backend.To32(slices.Concat(f.V, f.V0, around[i], g.rates(i, f.Accept), []float64{float64(f.NonFinite)}))
-		g.mesh.Post(g.key(EnergiesBlob, i), Bytes(appendHash(told, hash)))
+		packed := backend.To32(slices.Concat(f.V, f.V0, around[i], g.rates(i, f.Accept), []float64{float64(f.NonFinite)}))
+		g.mesh.Post(g.key(EnergiesBlob, i), Bytes(appendHash(packed, hash)))
 	}
 	if beginNextStep != nil {
 		if err := beginNextStep(g.localResult(found, around)); err != nil {
@@ -99,14 +99,14 @@ func (g *group) gather(scan, hash uint64) (r Result, err error) {
 	if err != nil {
 		return Result{}, err
 	}
-	told := backend.To64(all)
+	packed := backend.To64(all)
 	if others > 0 {
-		r.Below, r.Above = told[rows:2*rows], told[2*rows:3*rows]
+		r.Below, r.Above = packed[rows:2*rows], packed[2*rows:3*rows]
 	}
-	r.V, told = told[:rows], told[rows+others:]
-	r.Accept, r.NonFinite = told[:rungs], int(told[rungs])
+	r.V, packed = packed[:rows], packed[rows+others:]
+	r.Accept, r.NonFinite = packed[:rungs], int(packed[rungs])
 	if starts > 0 {
-		r.V0 = told[rungs+1:]
+		r.V0 = packed[rungs+1:]
 	}
 	return r, nil
 }

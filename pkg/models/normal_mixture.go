@@ -21,7 +21,7 @@ import (
 //	q(x) = Σₖ wₖ Σⱼ pⱼ N(x; mₖ, sⱼ² Lₖ Lₖᵀ)
 //
 // of normal distributions with correlations. Several widths s give it heavier tails. It is normalised and can be sampled exactly, so it can
-// be the base of a network's energy E = f − log q and the reference of a tempered path. Package mixtures fits one to rows.
+// be the base of a network's energy E = f − log q and the reference of a tempered path. model.base: mixture fits one to rows.
 type NormalMixture struct {
 	Weights []float64   // w, [K], of sum 1
 	Means   [][]float64 // m, [K][dim]

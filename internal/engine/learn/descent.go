@@ -136,7 +136,7 @@ func (d *Descent) Descend(lr float64, step int, gradient []float32) (theta []flo
 // the sum is first divided by it, with the bits that a division of float32 has on the host. The result has the scores of the step.
 func (d *Descent) DescendBy(lr float64, step int, sum **tensors.Tensor, terms int) programs.Program {
 	in := append(d.weights(lr, step), programs.Kept("sum", sum))
-	if terms != 0 { // a card's division of float32 is not rounded correctly, and a product of float64 is close enough for that
+	if terms != 0 { // a GPU's division of float32 is not rounded correctly, and a product of float64 is close enough for that
 		in = append(in, programs.Brought("share", []float64{1 / float64(terms)}, 1))
 	}
 	return programs.New("descend", d.of, in, func(n programs.Nodes) []*Node {
