@@ -32,29 +32,8 @@ type shardAnswer struct {
 	State   *shardState
 }
 
-// Delegate hands the scans of the shards to do from now on, see SamplerConfig.Shards. do is called for all shards at once. It must return what
-// [Sampler.ScanShard] returns for the task: of this sampler, or of a started one with the same configuration and weights. A task has many
-// scans unless the round has an Each. It is cheapest if the tasks of a shard go to the same sampler, which then keeps its states.
-func (s *Sampler) Delegate(do func(task []byte) (answer []byte, err error)) {
-	if do == nil {
-		s.delegateShards(nil)
-		return
-	}
-	s.delegateShards(func(_ int, task []byte) ([]byte, error) { return do(task) })
-}
-
-// delegateShards is [Sampler.Delegate] for a caller that places tasks by the number of their shard.
-func (s *Sampler) delegateShards(do func(shard int, task []byte) (answer []byte, err error)) {
-	if s.borrow = nil; do == nil {
-		return
-	}
-	s.borrow = func(shard int, work func(func([]byte) ([]byte, error), bool) error) error {
-		return work(func(task []byte) ([]byte, error) { return do(shard, task) }, false)
-	}
-}
-
-// ScanShard answers a task of [Sampler.Delegate], and replaces the states of that shard. Tasks for different shards may run at once. Their
-// format is private to a version of this package.
+// ScanShard answers a task that another sampler has sent by [ladder.Outlook.Borrow], and replaces the states of that shard. Tasks for
+// different shards may run at once. Their format is private to a version of this package.
 func (s *Sampler) ScanShard(task []byte) (answer []byte, err error) {
 	var t shardTask
 	if err := gob.NewDecoder(bytes.NewReader(task)).Decode(&t); err != nil {

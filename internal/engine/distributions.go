@@ -101,7 +101,7 @@ func (s Spec) validateDistributions() error {
 	if s.Space.Discrete() && (s.Space.Dim() != s.dim() || isReal(s.Base) || isReal(s.Reference)) {
 		return fmt.Errorf("states of %v, network of dimension %d: want one dimension, and sites as base and reference", s.Space, s.dim())
 	}
-	if s.Variational && (!is[*models.Gaussian](s.Reference) || s.ladder() < 2) {
+	if s.Variational && (!is[*models.Gaussian](s.Reference) || s.Rungs < 2) {
 		return fmt.Errorf("variational reference: rungs %d, want at least 2 rungs and a Gaussian reference", s.Rungs)
 	}
 	return nil

@@ -58,7 +58,7 @@ func (g *group) exchange(d Draw, live *liveRows) ([]explore.Draw, error) {
 		g.setRows()
 		return draws, nil
 	case g.alone:
-		draws[0] = explore.Draw{Perm: d.Perm, Incoming: d.Incoming, Source: d.Source, Slots: d.Slots, Write: d.Write, Keep: d.Keep, Add: d.Add, Starts: d.Starts}
+		draws[0] = explore.Draw{Perm: d.Perm, Source: d.Source, Slots: d.Slots, Write: d.Write, Keep: d.Keep, Add: d.Add, Starts: d.Starts}
 		return draws, nil
 	case g.spec.FromData:
 		for i, x := range scatter(g.home, g.held, d.Starts, g.spec.dim()) {

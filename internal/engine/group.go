@@ -116,12 +116,11 @@ func newGroup(b *backend.Backend, cfg ChainsConfig) (*group, error) {
 
 // newChains returns the chains of a place, with the given number of columns of the replay buffer.
 func (g *group) newChains(place Place, pool int) *explore.Chains {
-	rungs := [2]int{place.Rungs[0] + g.spec.FirstRung, place.Rungs[1] + g.spec.FirstRung}
-	spec := g.spec.exploring(rungs, place.Ladders[1]-place.Ladders[0], pool)
-	if g.past == nil || rungs[1] == g.spec.Rungs {
+	spec := g.spec.exploring(place.Rungs, place.Ladders[1]-place.Ladders[0], pool)
+	if g.past == nil || place.Rungs[1] == g.spec.Rungs {
 		return explore.New(g.theta.Device, spec, &g.theta.Theta, g.spec.Seed, place.ID)
 	}
-	return explore.New(g.past.device, spec, g.past.at(rungs[0]), g.spec.Seed, place.ID)
+	return explore.New(g.past.device, spec, g.past.at(place.Rungs[0]), g.spec.Seed, place.ID)
 }
 
 // heldShards yields the local shards with their places.
@@ -168,7 +167,7 @@ func (g *group) Load(st State) error {
 	if err := cmp.Or(learn.CheckLength("chains", len(st.Live), g.spec.rows()*dim), learn.CheckLength("pool", len(st.Pool), len(g.slots)*dim)); err != nil {
 		return err
 	}
-	if err := g.put(st.Rows, g.spec.byLabel() && g.spec.Ladder == 0); err != nil {
+	if err := g.put(st.Rows, g.spec.byLabel()); err != nil {
 		return fmt.Errorf("engine: load state: rows: %w", err)
 	}
 	if err := g.theta.Load(st.weights(), g.Lead()); err != nil {

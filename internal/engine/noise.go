@@ -40,7 +40,7 @@ func (s Spec) validateNoise() error {
 		return nil
 	}
 	_, walled := s.Sampler.Bounds()
-	if s.Rungs < 2 || s.Ladder > 0 || !is[*models.Gaussian](s.Reference) || s.Base != nil || s.Variational || s.Past || s.Virtual || s.Weighted || s.byLabel() || s.pooled() || walled || s.scaled() {
+	if s.Rungs < 2 || !is[*models.Gaussian](s.Reference) || s.Base != nil || s.Variational || s.Past || s.Virtual || s.Weighted || s.byLabel() || s.pooled() || walled || s.scaled() {
 		return errors.New("noise levels as rungs: want at least 2 rungs, a fixed Gaussian reference, exchange of states, and no base, pool, box, learnt scales or weights of negatives")
 	}
 	if s.Objective == nil && s.Batch > 0 {

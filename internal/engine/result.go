@@ -12,8 +12,7 @@ import (
 // Draw says from which states the next scan starts, like [explore.Draw] but for all chains of a group, and has the weights of the rows from
 // which a step learns.
 type Draw struct {
-	Perm     []int32   // nil: no row moves; with `exchange: label` it moves β, and states stay
-	Incoming []float32 // if a shard has one rung of several
+	Perm []int32 // nil: no row moves; with `exchange: label` it moves β, and states stay
 	// Source and Slots are for a pool: rows and slots are numbered k·B + b and k·M + m.
 	Source, Slots []int32
 	Write         []int32   // in place of Source with a context, see [explore.Draw]
@@ -82,7 +81,7 @@ func (g *group) result(found []explore.Found) (r Result) {
 		v[i], v0[i] = f.V, f.V0
 		r.NonFinite += f.NonFinite
 	}
-	if g.spec.ladder() > 1 {
+	if g.spec.Rungs > 1 {
 		r.V, r.V0 = gather(g.at, v, 1), gather(g.at, v0, 1)
 	}
 	if len(found) == 1 {

@@ -29,7 +29,7 @@ type SamplerConfig struct {
 	Beside *TemperedChains
 	// Programs can be shared with other samplers on the same backend; nil: those of Beside, or new ones.
 	Programs *Programs
-	// Shards divides the ladders into so many parts with random numbers of their own, for [Sampler.Delegate]; 0 is 1. It must divide
+	// Shards divides the ladders into so many parts with random numbers of their own, for [Sampler.ScanShard]; 0 is 1. It must divide
 	// Spec.Chains. Within a round each part adapts its own step sizes, and their geometric means begin the next.
 	Shards int
 	// Contexts has the context of every ladder of a conditional energy, [Spec.Chains·Spec.Context]. The
@@ -62,7 +62,7 @@ type Sampler struct {
 
 	spans    *spans          // of the running round; nil unless the shards make their scans by themselves
 	scanTime time.Duration   // in the last span; 0 before the first
-	borrow   ladder.Borrow   // see [Sampler.Delegate]; may be nil
+	borrow   ladder.Borrow   // of a round without an outlook; may be nil
 	kept     []*shardLadders // by shard, for [Sampler.ScanShard]
 }
 
@@ -143,14 +143,6 @@ func (s *Sampler) forget(from Adapted) {
 	s.open = nil
 	clear(s.still)
 	clear(s.age)
-}
-
-// reseed sets another seed for the next start. The seed is an input of the programs.
-func (s *Sampler) reseed(seed uint64) {
-	s.t.cfg.Spec.Seed = seed
-	for _, shard := range s.t.group.heldShards() {
-		shard.Seed = seed
-	}
 }
 
 // Resume copies the state of another sampler with the same configuration, which must be between two rounds.

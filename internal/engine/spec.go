@@ -52,7 +52,7 @@ type Spec struct {
 	// log Z is then relative to the mass of Reference in the cell.
 	Cell *potts.Cell
 
-	Rungs  int // K, rungs of the shard
+	Rungs  int // K
 	Chains int // B, ladders
 	Pool   int // M, columns of the replay buffer; equal to Chains if every column is live
 	Batch  int // positives in a training step; 0 for chains alone, which read neither Objective nor Optimizer
@@ -61,10 +61,6 @@ type Spec struct {
 	FromData bool
 	// Mix adds fresh starts or jitter to the drawn rows, see [Draw].
 	Mix bool
-
-	// Ladder is the number of rungs of the whole ladder if the shard has only one of them, whose number is FirstRung; Ladder is 0 if the
-	// shard has all rungs.
-	Ladder, FirstRung int
 
 	// Weighted gives the negatives of a step weights, see [Draw]; Virtual also uses those of the second coldest rung.
 	Weighted, Virtual bool
@@ -111,9 +107,6 @@ func (s Spec) validate() error {
 	if s.FromData && (s.Rungs != 1 || s.Pool != s.Chains || s.Batch > 0 && s.Batch != s.Chains) {
 		errs = append(errs, fmt.Errorf("chains from the data: rungs %d, pool %d, batch %d, want 1 rung, no pool and a row for each of the %d chains", s.Rungs, s.Pool, s.Batch, s.Chains))
 	}
-	if s.Ladder > 0 && (s.Rungs != 1 || s.FirstRung < 0 || s.FirstRung >= s.Ladder || s.Batch > 0 || s.FromData) {
-		errs = append(errs, fmt.Errorf("rung %d of %d: rungs %d, batch %d, want one rung and no training", s.FirstRung, s.Ladder, s.Rungs, s.Batch))
-	}
 	if s.Objective != nil && s.Network != nil && s.Batch > 0 {
 		if fault := s.misfit(); fault != "" {
 			errs = append(errs, errors.New("loss: "+fault))
@@ -125,7 +118,7 @@ func (s Spec) validate() error {
 	if _, fielded := s.Network.(models.Fielded); is[*models.Sites](s.Base) && s.Sampler.Conditional() && s.Kernel == nil && s.Network != nil && !fielded {
 		errs = append(errs, advice.Keyf("sampler.kind", "%s draws sites given the others, and the energy has no field that could hold the base: use model.base: none, or dmala", s.Sampler.Kind))
 	}
-	if s.Past && (s.Rungs < tempering.LeastPast || s.Reference == nil || s.Variational || s.byLabel() || s.pooled() || s.Ladder > 0) {
+	if s.Past && (s.Rungs < tempering.LeastPast || s.Reference == nil || s.Variational || s.byLabel() || s.pooled()) {
 		errs = append(errs, fmt.Errorf("past models as rungs: want at least %d rungs, a fixed reference, exchange of states, and neither a pool nor fresh starts", tempering.LeastPast))
 	}
 	errs = append(errs, s.validateNoise(), s.validateContext(), s.validateDomain())
@@ -135,7 +128,7 @@ func (s Spec) validate() error {
 	if s.Sampler.Repels() {
 		errs = append(errs, fmt.Errorf("sampler.repulsion: %g couples the chains, and those of a ladder or a training are independent: sample with one rung, or leave it out", s.Sampler.Repulsion))
 	}
-	if s.Sampler.Mass.Adapts() && s.ladder() < 2 {
+	if s.Sampler.Mass.Adapts() && s.Rungs < 2 {
 		errs = append(errs, advice.Keyf("sampler.mass", "adapt needs a ladder, whose rungs learn their scales: use a number without one"))
 	}
 	if (s.Sampler.Learns() || s.Sampler.Slices > 0) && s.byLabel() {
@@ -144,7 +137,7 @@ func (s Spec) validate() error {
 	if s.Sampler.Independent > 0 && (s.Reference == nil || s.Space.Discrete() || s.Past) {
 		errs = append(errs, advice.Keyf("sampler.independent", "%d, whose proposals are draws of a reference: want a linear path of at least 2 rungs, or 0", s.Sampler.Independent))
 	}
-	if s.byLabel() && s.ladder() < 2 {
+	if s.byLabel() && s.Rungs < 2 {
 		errs = append(errs, fmt.Errorf("exchange: label of %d rung, want at least 2 rungs", s.Rungs))
 	}
 	if s.byLabel() && s.pooled() {
@@ -183,9 +176,6 @@ func (s Spec) misfit() string {
 
 // firstColumn is the number of the shard's first column in the experiment, if all shards have one size.
 func (s Spec) firstColumn() int { return int(s.Shard) * s.Pool }
-
-// ladder is the number of rungs of the whole ladder.
-func (s Spec) ladder() int { return max(s.Ladder, s.Rungs) }
 
 func (s Spec) dim() int  { return s.Network.Dim() }
 func (s Spec) rows() int { return s.Rungs * s.Chains }
@@ -229,7 +219,7 @@ func (s Spec) learning() learn.Config {
 
 // explored returns the configuration of all chains.
 func (s Spec) explored() explore.Spec {
-	return s.exploring([2]int{s.FirstRung, s.FirstRung + s.Rungs}, s.Chains, s.Pool)
+	return s.exploring([2]int{0, s.Rungs}, s.Chains, s.Pool)
 }
 
 // ChainsOn returns the kind of backend for the chains if b is used for learning, see [backend.Backend.ForChains].
@@ -271,8 +261,8 @@ func (s Spec) learnsOn(b *backend.Backend) (*backend.Backend, error) {
 // the replay buffer.
 func (s Spec) exploring(rungs [2]int, ladders, pool int) explore.Spec {
 	e := explore.Spec{Network: s.Network, Base: s.onDomain(s.Base), Moves: s.Variational, Space: s.Space, Domain: s.Domain, Context: s.Context, Rungs: rungs[1] - rungs[0], Chains: ladders, Mix: s.Mix,
-		AnyRung: s.byLabel(), Alone: s.ladder() == 1, Given: s.FromData, Aligned: s.Aligned, Cell: s.Cell, Sampler: s.Sampler, Kernel: s.Kernel}
-	e.Incoming = e.Rungs < s.ladder() && !e.AnyRung
+		AnyRung: s.byLabel(), Alone: s.Rungs == 1, Given: s.FromData, Aligned: s.Aligned, Cell: s.Cell, Sampler: s.Sampler, Kernel: s.Kernel}
+	e.Incoming = e.Rungs < s.Rungs && !e.AnyRung
 	if s.pooled() {
 		e.Pool = pool
 	}

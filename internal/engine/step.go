@@ -106,9 +106,8 @@ func (g *group) checked(d Draw, train bool) (Draw, error) {
 		check("starts", g.spec.FromData, len(d.Starts), rows*g.spec.dim()), check("permutation", true, len(d.Perm), rows)); err != nil {
 		return Draw{}, err
 	}
-	states := rows + len(d.Incoming)/g.spec.dim()
 	for _, row := range d.Perm {
-		if row < 0 || int(row) >= states {
+		if row < 0 || int(row) >= rows {
 			return Draw{}, fmt.Errorf("engine: draw: permutation: row %d, want 0 to %d", row, rows-1)
 		}
 	}

@@ -116,7 +116,7 @@ func (g *group) paired() bool { return g.past != nil || g.spec.noisy() != nil }
 
 // energies returns the number of chains whose energies a scan returns: 0 without swaps.
 func (g *group) energies() int {
-	if g.spec.ladder() == 1 {
+	if g.spec.Rungs == 1 {
 		return 0
 	}
 	return g.spec.rows()
