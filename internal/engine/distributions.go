@@ -24,7 +24,8 @@ type restrictedMixture interface {
 	LogDensities(states []float32) []float64 // [n·dim] → [n]
 }
 
-// Initial returns the distribution of the first states under buffer.init: reference; nil for none.
+// Initial returns the distribution of the first states under buffer.init: reference; nil is the standard normal one, or
+// uniform sites.
 func (s Spec) Initial() models.Density { return cmp.Or(s.Reference, s.Start, s.Base) }
 
 // Gaussian returns the mean and the widths of [Spec.Initial]; nil if it has none, like a wall and discrete states.

@@ -20,7 +20,7 @@ type SamplerConfig struct {
 	// Spec has the distribution, the kernel and the shapes. Fields about training and the replay buffer are not used.
 	Spec        Spec
 	Tempering   tempering.Config // of at least two rungs
-	Init        string           // first states: one of buffer.Inits; "" is reference if the Spec has an initial distribution, else normal
+	Init        string           // first states: one of buffer.Inits; "" is reference
 	Data        []float64        // rows from which chains start with Init data
 	Start       Adapted
 	StepsBefore int // training step at which schedules of the kernel are read
@@ -78,12 +78,6 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 	sp.Pool, sp.Mix = sp.Chains, false
 	sp.Variational = cfg.Tempering.Reference == "variational"
 	sp.Exchange = cfg.Tempering.Exchange
-	if cfg.Init == "" {
-		cfg.Init = "normal"
-		if sp.Initial() != nil {
-			cfg.Init = "reference"
-		}
-	}
 	cfg.Tempering.Scans, cfg.Tempering.NoSwaps = 1, false
 	if cfg.Shards > 1 {
 		cfg.layout = Layout{Placement: "ladder", Split: cfg.Shards, Rungs: sp.Rungs, Chains: sp.Chains, Groups: 1}
@@ -93,7 +87,7 @@ func NewSampler(b *backend.Backend, cfg SamplerConfig) (*Sampler, error) {
 		shared = cfg.Beside.programs
 	}
 	t, err := NewTemperedChains(b, ChainsConfig{Spec: sp, Tempering: cfg.Tempering, Start: cfg.Start, StepsBefore: cfg.StepsBefore,
-		Buffer: buffer.Config{Size: sp.Chains, Init: cfg.Init}, Data: cfg.Data, Programs: shared, Layout: cfg.layout})
+		Buffer: buffer.Config{Size: sp.Chains, Init: cmp.Or(cfg.Init, "reference")}, Data: cfg.Data, Programs: shared, Layout: cfg.layout})
 	if err != nil {
 		return nil, err
 	}

@@ -23,10 +23,7 @@ func (sm Sampler) chainsConfig(w Snapshot, seed uint64, chains int) engine.Chain
 	cfg.Layout = engine.Layout{}
 	cfg.Tempering.Scans, cfg.Buffer.Warmup, cfg.Buffer.Reinit = 1, 0, 0
 	if cfg.Buffer.Init == "" || cfg.Buffer.Init == "data" {
-		cfg.Buffer.Init = "normal" // starting at the data would hide modes that the chains cannot reach
-		if m.Base != nil || m.Reference != nil || m.discrete.sites != nil {
-			cfg.Buffer.Init = "reference"
-		}
+		cfg.Buffer.Init = "reference" // starting at the data would hide modes that the chains cannot reach
 	}
 	return cfg
 }

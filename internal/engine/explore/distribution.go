@@ -15,16 +15,14 @@ func (s Spec) drawCount(rows int) int {
 	if s.Space.Discrete() {
 		return rows * s.Space.Sites
 	}
-	if q, ok := s.Reference.(*models.NormalMixture); ok {
+	switch q := s.Reference.(type) {
+	case *models.NormalMixture:
 		return samplers.NormalCount(rows, s.dim()) + q.Uniforms()*rows
-	}
-	if q, ok := s.Reference.(*domain.Mixture); ok {
+	case *domain.Mixture:
 		return 2*samplers.NormalCount(rows, s.dim()) + q.Q.Uniforms()*rows
-	}
-	if q, ok := s.Reference.(*molecule.Reference); ok {
+	case *molecule.Reference:
 		return q.CountDrawUniforms(rows)
-	}
-	if _, ok := s.Reference.(*mdn.Network); ok {
+	case *mdn.Network:
 		return samplers.NormalCount(rows, s.dim()) + rows
 	}
 	return samplers.NormalCount(rows, s.dim())
@@ -32,23 +30,19 @@ func (s Spec) drawCount(rows int) int {
 
 // draw draws rows from the reference, within the sampler's box.
 func (s Spec) draw(source *samplers.Source, rows int, reference models.Density) *Node {
-	if q, ok := reference.(*models.Sites); ok {
+	switch q := reference.(type) {
+	case *models.Sites:
 		u := source.Uniform(rows, s.Space.Sites)
 		return q.Distribution(u, rows).Draw(u)
-	}
-	if q, ok := reference.(*models.NormalMixtureNodes); ok {
+	case *models.NormalMixtureNodes:
 		return q.FromNormal(source.Normal(rows, s.dim()), source.Uniform(rows, s.Reference.(*models.NormalMixture).Uniforms()))
-	}
-	if q, ok := reference.(domain.MixtureNodes); ok {
+	case domain.MixtureNodes:
 		return q.FromNormal(source.Normal(rows, s.dim()), source.Normal(rows, s.dim()), source.Uniform(rows, s.Reference.(*domain.Mixture).Q.Uniforms()))
-	}
-	if q, ok := reference.(molecule.ReferenceNodes); ok {
+	case molecule.ReferenceNodes:
 		return q.Draw(source, rows)
-	}
-	if q, ok := reference.(*mdn.Nodes); ok {
+	case *mdn.Nodes:
 		return q.FromNormal(source.Normal(rows, s.dim()), source.Uniform(rows))
-	}
-	if q, ok := reference.(domain.GaussianNodes); ok {
+	case domain.GaussianNodes:
 		return q.FromNormal(source.Normal(rows, s.dim()))
 	}
 	q, z := reference.(*models.GaussianNodes), source.Normal(rows, s.dim())
