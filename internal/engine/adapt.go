@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/kelvin-ebm/kelvin/internal/energy/domain"
 	"github.com/kelvin-ebm/kelvin/internal/engine/cuts"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
@@ -25,7 +24,7 @@ type Adapted struct {
 	Rounds    int   // rounds of a [Sampler] that led here, after some of which a variational reference is fitted
 }
 
-// adapting is the part of a trainer that adapts: β, step sizes and the reference, only between two steps.
+// adapting is the part of the chains that adapts: β, step sizes and the reference, only between two steps.
 type adapting struct {
 	ladder  *tempering.Ladder
 	swaps   *tempering.Adapter   // nil for one rung; collects statistics even if the ladder is fixed
@@ -33,7 +32,7 @@ type adapting struct {
 	factors []float64            // [K], the starting values of sizes
 	scales  *learningScales      // nil if steps use none
 
-	reference models.Gaussian // in use on a linear path
+	reference models.Gaussian // in use on a linear path of real states; for a mixture, its [Spec.Spread]
 	fitted    moments         // of the target chains since the last refit
 	points    uint64          // adaptation points so far
 	refitAt   uint64          // adaptation point of the next refit of a variational reference
@@ -46,7 +45,7 @@ const halfLife = 5
 // many points.
 const firstRefit = 4
 
-func (t *Trainer) newAdapting() error {
+func (t *TemperedChains) newAdapting() error {
 	cfg, sp := t.cfg.Tempering, t.cfg.Spec
 	if cfg.Rungs != sp.Rungs || cfg.Chains != sp.Chains {
 		return fmt.Errorf("engine: tempering of %d rungs and %d chains, want those of the shard, %d and %d", cfg.Rungs, cfg.Chains, sp.Rungs, sp.Chains)
@@ -75,12 +74,12 @@ func (t *Trainer) newAdapting() error {
 	a.refitAt = firstRefit
 	a.scales = t.startScales()
 	t.setScales()
-	if sp.Reference != nil {
-		a.reference = *sp.Reference
+	if first := sp.Gaussian(); first != nil && sp.Reference != nil {
+		a.reference = *first
 		if q := t.cfg.Start.Reference; q != nil && sp.Variational {
 			a.reference = *q
 		}
-		if m := t.logMass(); math.IsInf(m, -1) && sp.Domain != nil {
+		if m := sp.logMass(t.reference()); math.IsInf(m, -1) && sp.Domain != nil {
 			return fmt.Errorf("engine: model.bounds hold nothing of the reference, want bounds around the data")
 		} else if math.IsInf(m, -1) {
 			return fmt.Errorf("engine: sampler.box: [%g, %g] holds nothing of the reference, want a box around the data", sp.Sampler.Box[0], sp.Sampler.Box[1])
@@ -113,13 +112,12 @@ func (t *Trainer) newAdapting() error {
 }
 
 // Adapted returns the current state of ladder, step sizes and reference.
-func (t *Trainer) Adapted() Adapted {
+func (t *TemperedChains) Adapted() Adapted {
 	if past := t.group.past; past != nil {
 		return Adapted{Betas: past.betas(), RungSteps: past.steps(t.step)}
 	}
 	a := Adapted{Betas: t.adapting.ladder.Betas(), Factors: t.factors()}
-	if t.cfg.Spec.Reference != nil {
-		q := t.adapting.reference
+	if q := t.adapting.reference; q.Mean != nil {
 		a.Reference = &q
 	}
 	if t.adapting.scales != nil {
@@ -129,7 +127,7 @@ func (t *Trainer) Adapted() Adapted {
 }
 
 // betas returns β of every rung, [K].
-func (t *Trainer) betas() []float64 {
+func (t *TemperedChains) betas() []float64 {
 	if t.group.past != nil {
 		return t.group.past.betas()
 	}
@@ -137,29 +135,13 @@ func (t *Trainer) betas() []float64 {
 }
 
 // Ladder returns the current ladder.
-func (t *Trainer) Ladder() *tempering.Ladder { return t.adapting.ladder }
+func (t *TemperedChains) Ladder() *tempering.Ladder { return t.adapting.ladder }
 
 // StepSizes returns the step sizes of the rungs in the next scans, [K].
-func (t *Trainer) StepSizes() []float64 { return t.rungStepSizes(t.epsAt(t.step, 0)) }
-
-// logMass returns the logarithm of the reference's mass inside the sampler's box or the domain: log Z at β = 0.
-func (t *Trainer) logMass() float64 { return t.cfg.Spec.logMass(t.adapting.reference) }
-
-func (s Spec) logMass(q models.Gaussian) float64 {
-	if s.Restricted != nil { // It is normalised there.
-		return 0
-	}
-	if box, walled := s.Sampler.Bounds(); walled {
-		return box.LogMass(q)
-	}
-	if s.Domain != nil && s.Reference != nil {
-		return domain.Gaussian{Q: q, On: s.Domain}.LogMass()
-	}
-	return 0
-}
+func (t *TemperedChains) StepSizes() []float64 { return t.rungStepSizes(t.epsAt(t.step, 0)) }
 
 // factors returns the adapted factors of the step sizes, [K].
-func (t *Trainer) factors() []float64 {
+func (t *TemperedChains) factors() []float64 {
 	out := slices.Clone(t.adapting.factors)
 	if t.adapting.sizes != nil {
 		for k, f := range t.adapting.sizes.Factors() {
@@ -170,26 +152,21 @@ func (t *Trainer) factors() []float64 {
 }
 
 // rungStepSizes returns the step sizes of the rungs, [K], if that of the target is eps before its adaptation.
-func (t *Trainer) rungStepSizes(eps float64) []float64 {
+func (t *TemperedChains) rungStepSizes(eps float64) []float64 {
 	sampler := t.cfg.Spec.Sampler
 	return t.adaptSizes(sampler.RungStepSizes(eps, t.betas(), inUnitsOf(sampler.Mass, t.referenceStd())), eps)
 }
 
 // referenceStd returns the standard deviations of the reference that bound the step sizes, [dim]; nil if there are none.
-func (t *Trainer) referenceStd() (std []float64) {
-	sp := t.cfg.Spec
-	if sp.Reference != nil {
-		std = t.adapting.reference.Std
+func (t *TemperedChains) referenceStd() []float64 {
+	if t.cfg.Spec.movesInMixtureUnits() {
+		return slices.Repeat([]float64{1}, t.Dim())
 	}
-	inMixtureUnits := sp.Mixture != nil && (sp.Mixture.Defensive == 0 || sp.Sampler.Mass.FollowsData())
-	if inMixtureUnits || sp.contextMixture() != nil {
-		std = slices.Repeat([]float64{1}, sp.dim())
-	}
-	return std
+	return t.adapting.reference.Std
 }
 
 // adaptSizes applies the noise levels and the adapted factors to step sizes [K], in place.
-func (t *Trainer) adaptSizes(out []float64, eps float64) []float64 {
+func (t *TemperedChains) adaptSizes(out []float64, eps float64) []float64 {
 	sp := t.cfg.Spec
 	if sp.noisy() != nil { // the noise sets the narrowest direction of a rung
 		for k, sigma := range sp.sigmas(t.betas()) {
@@ -197,7 +174,7 @@ func (t *Trainer) adaptSizes(out []float64, eps float64) []float64 {
 		}
 	}
 	for k, f := range t.factors() {
-		out[k] = min(out[k]*f, sp.longest())
+		out[k] = min(out[k]*f, sp.maxStepSize())
 	}
 	return out
 }
@@ -215,7 +192,7 @@ func inUnitsOf(mass samplers.Mass, std []float64) []float64 {
 }
 
 // observeSteps records the acceptance of a scan, for the step sizes.
-func (t *Trainer) observeSteps(r Result) {
+func (t *TemperedChains) observeSteps(r Result) {
 	if t.adapting.sizes == nil || t.shortSteps {
 		return
 	}
@@ -223,10 +200,10 @@ func (t *Trainer) observeSteps(r Result) {
 	for k := range t.cfg.Spec.drawn() / t.cfg.Spec.Chains { // independent draws have no step size
 		accept[k] = math.NaN()
 	}
-	if longest := t.cfg.Spec.longest(); !math.IsInf(longest, 1) {
+	if limit := t.cfg.Spec.maxStepSize(); !math.IsInf(limit, 1) {
 		target := t.cfg.Spec.Sampler.TargetAccept()
 		for k, size := range t.StepSizes() { // a step size at its maximum cannot adapt further
-			if size >= longest && accept[k] > target {
+			if size >= limit && accept[k] > target {
 				accept[k] = target
 			}
 		}
@@ -235,7 +212,7 @@ func (t *Trainer) observeSteps(r Result) {
 }
 
 // observeSwaps records the results of a scan and its sweep, for the ladder.
-func (t *Trainer) observeSwaps(r Result, swept tempering.Swept) {
+func (t *TemperedChains) observeSwaps(r Result, swept tempering.Swept) {
 	t.adapting.swaps.Observe(swept)
 	if t.cfg.Spec.noisy() != nil { // V before a swap says nothing about the state after it
 		return
@@ -248,7 +225,7 @@ func (t *Trainer) observeSwaps(r Result, swept tempering.Swept) {
 
 // adaptPoint is the point between two training steps at which ladder, step sizes and reference may change. The conservation laws are
 // also checked here.
-func (t *Trainer) adaptPoint() error {
+func (t *TemperedChains) adaptPoint() error {
 	t.adapting.points++
 	t.moveSizes()
 	if err := t.adaptScales(); err != nil {
@@ -264,7 +241,7 @@ func (t *Trainer) adaptPoint() error {
 }
 
 // moveSizes changes the step sizes according to the acceptances since the last time.
-func (t *Trainer) moveSizes() {
+func (t *TemperedChains) moveSizes() {
 	a, sp := &t.adapting, t.cfg.Spec
 	if a.sizes == nil {
 		return
@@ -277,7 +254,7 @@ func (t *Trainer) moveSizes() {
 }
 
 // adaptLadder is the part of an adaptation point that needs several rungs.
-func (t *Trainer) adaptLadder() error {
+func (t *TemperedChains) adaptLadder() error {
 	if err := t.ensemble.Check(); err != nil {
 		return err
 	}
@@ -311,7 +288,7 @@ func (t *Trainer) adaptLadder() error {
 	return nil
 }
 
-func (t *Trainer) setLadder(next *tempering.Ladder) error {
+func (t *TemperedChains) setLadder(next *tempering.Ladder) error {
 	if err := t.ensemble.SetLadder(next); err != nil {
 		return err
 	}
@@ -320,7 +297,7 @@ func (t *Trainer) setLadder(next *tempering.Ladder) error {
 }
 
 // widen sets the window of the windowed schedule from the rejection rates, if the configuration does not set it.
-func (t *Trainer) widen(rejections []float64) error {
+func (t *TemperedChains) widen(rejections []float64) error {
 	if cfg := t.cfg.Tempering; cfg.Schedule != "windowed" || cfg.Window > 0 {
 		return nil
 	}
@@ -338,7 +315,7 @@ func (t *Trainer) widen(rejections []float64) error {
 }
 
 // refit sets the variational reference to the moments of the target chains. This changes the function V, so all its statistics are dropped.
-func (t *Trainer) refit() {
+func (t *TemperedChains) refit() {
 	a := &t.adapting
 	a.reference = a.fitted.gaussian(a.reference)
 	a.fitted = moments{}
@@ -348,7 +325,7 @@ func (t *Trainer) refit() {
 }
 
 // forget drops all statistics, since they belong to another distribution. Walkers keep their direction.
-func (t *Trainer) forget() {
+func (t *TemperedChains) forget() {
 	t.adapting.swaps.Forget()
 	t.ensemble.Reset()
 	t.moves.reset()
@@ -356,7 +333,7 @@ func (t *Trainer) forget() {
 }
 
 // equalWeights gives every negative of the target rung the same weight.
-func (t *Trainer) equalWeights() {
+func (t *TemperedChains) equalWeights() {
 	sp := t.cfg.Spec
 	if !sp.Weighted {
 		return
@@ -370,7 +347,7 @@ func (t *Trainer) equalWeights() {
 
 // weigh sets the weights of the negatives after a sweep: the shares of their columns. With virtual swaps, both states of a tried pair
 // get the probability with which they would be on the target rung.
-func (t *Trainer) weigh(swept tempering.Swept) {
+func (t *TemperedChains) weigh(swept tempering.Swept) {
 	sp := t.cfg.Spec
 	if !sp.Weighted {
 		return
@@ -396,7 +373,7 @@ func (t *Trainer) weigh(swept tempering.Swept) {
 type tables struct{ eps, noise float64 }
 
 // scheduled returns the value of a sampler's schedule at a training step and a chain step of its scan.
-func (t *Trainer) scheduled(s schedules.Schedule, step, m int) float64 {
+func (t *TemperedChains) scheduled(s schedules.Schedule, step, m int) float64 {
 	if t.cfg.Spec.Loss.Compat == "torchebm" { // its sampler starts its schedules again at every call
 		return s.At(m)
 	}
@@ -404,10 +381,10 @@ func (t *Trainer) scheduled(s schedules.Schedule, step, m int) float64 {
 }
 
 // epsAt returns ε of the target rung without adaptation.
-func (t *Trainer) epsAt(step, m int) float64 { return t.scheduled(t.stepSize, step, m) }
+func (t *TemperedChains) epsAt(step, m int) float64 { return t.scheduled(t.stepSize, step, m) }
 
 // setSteps uploads β and the step sizes of a training step to the device, if they have changed.
-func (t *Trainer) setSteps(step int) error {
+func (t *TemperedChains) setSteps(step int) error {
 	sp := t.cfg.Spec
 	n := sp.Sampler.Steps
 	now := tables{t.epsAt(step, 0), t.scheduled(t.noise, step, 0)}

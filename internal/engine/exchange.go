@@ -58,7 +58,7 @@ func (g *group) exchange(d Draw, live *liveRows) ([]explore.Draw, error) {
 		g.setRows()
 		return draws, nil
 	case g.alone:
-		draws[0] = explore.Draw{Perm: d.Perm, Incoming: d.Incoming, Source: d.Source, Slots: d.Slots, Write: d.Write, Keep: d.Keep, Add: d.Add, Starts: d.Starts}
+		draws[0] = explore.Draw{Perm: d.Perm, Source: d.Source, Slots: d.Slots, Write: d.Write, Keep: d.Keep, Add: d.Add, Starts: d.Starts}
 		return draws, nil
 	case g.spec.FromData:
 		for i, x := range scatter(g.home, g.held, d.Starts, g.spec.dim()) {
@@ -87,7 +87,7 @@ func (g *group) exchange(d Draw, live *liveRows) ([]explore.Draw, error) {
 func (g *group) trade(perm []int32, draws []explore.Draw, live *liveRows) error {
 	dim := g.spec.dim()
 	moves := slices.DeleteFunc(g.moves(perm), func(m move) bool { // rung 0 of a linear path is drawn again, unless its states are kept
-		return g.spec.reference() != nil && g.places[m.to].Rungs[0] == 0 && g.slots == nil
+		return g.spec.Reference != nil && g.places[m.to].Rungs[0] == 0 && g.slots == nil
 	})
 	for _, m := range moves {
 		if !g.held[m.from] {

@@ -32,30 +32,22 @@ type State struct {
 // They must agree on the energies, which all of them get through the mesh. Chains are numbered over the group, k·B + b, as if there were
 // only one shard.
 type group struct {
-	*learning
+	*parameters
 	positions
-	spec    Spec
-	shards  []*explore.Chains // one for each place; nil for shards in other processes
-	onAll   bool              // every shard computes a part of the gradient
-	trained uint64            // the last call that made an optimizer step
-	asked   bool              // the programs that are needed first have been requested
-	noSwaps bool              // see [tempering.Config.NoSwaps]
-	joining bool              // the program of whole steps has been requested
-
-	sameBatch bool            // every step learns from the first batch, see [TrainerConfig.SameRows]
-	resident  []residentBatch // for each place
-	counting  *counting       // nil if programs compute the steps
+	spec      Spec
+	shards    []*explore.Chains // one for each place; nil for shards in other processes
+	trained   uint64            // the last call that made an optimizer step
+	compiling bool              // the programs of the scans have been requested
+	noSwaps   bool              // see [tempering.Config.NoSwaps]
+	sharesV0  bool              // all processes need V0, not only the lead
 	early     earlyGradient
 
 	betas, steps []float32   // of the rungs; their σ in place of β if they are noise levels
 	past         *pastModels // nil if all rungs have the current parameters
 	agreed       agreement
 
-	classes func(step int) []int32 // the labels of the positives; nil if neither the energy nor the loss takes them
-
-	contexts    []float32      // of the ladders in the next scan, [B·Context]; nil without a context
-	rowContexts []float32      // of the batch that the next step learns from
-	mixtures    []*mdn.Mixture // see [Trainer.mixtureAt]
+	contexts []float32      // of the ladders in the next scan, [B·Context]; nil without a context
+	mixtures []*mdn.Mixture // see [TemperedChains.mixtureAt]
 
 	stored *[]float32 // the replay buffer of driven chains, which is on the host, [K·M·dim]; nil for others
 	// scanElsewhere makes the scan of a shard of driven chains in another process; nil makes it here.
@@ -63,7 +55,7 @@ type group struct {
 }
 
 // newGroup creates the local shards of the configuration. Programs are compiled at their first call.
-func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
+func newGroup(b *backend.Backend, cfg ChainsConfig) (*group, error) {
 	spec, layout := cfg.Spec, cfg.Layout
 	if err := spec.validate(); err != nil {
 		return nil, fmt.Errorf("engine: shard: %w", err)
@@ -83,17 +75,14 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 		return nil, fmt.Errorf("engine: group: layout of %d rungs and %d chains, want %d and %d", layout.Rungs, layout.Chains, spec.Rungs, spec.Chains)
 	case several && spec.Sampler.Mass.Adapts():
 		return nil, errors.New("engine: group: sampler.mass: adapt needs all rungs and ladders on one shard: use placement ladder and split 1")
-	case cfg.GradientOn == "all" && spec.Objective != nil && !spec.Objective.Needs(spec.Batch, spec.dim()).Weighted:
-		return nil, errors.New("engine: group: gradient on all shards: want a loss whose Needs are Weighted")
 	case spec.Past && layout.Placement != "rung":
 		return nil, errors.New("engine: group: rungs with models of their own need placement rung")
-	case spec.Cell != nil && (!spec.explored().Indexed(b) || spec.SiteReference == nil || spec.Rungs < 2 || spec.Batch > 0 || spec.byLabel()):
+	case spec.Cell != nil && (!spec.explored().Indexed(b) || spec.Reference == nil || spec.Rungs < 2 || spec.Batch > 0 || spec.byLabel()):
 		return nil, errors.New("engine: group: a cell needs a fixed pairwise model of categories, Gibbs sweeps on the CPU, and a ladder with a reference that exchanges states")
 	case spec.Pool%layout.Split != 0:
 		return nil, fmt.Errorf("engine: group: a replay buffer of %d columns, want a multiple of split, %d", spec.Pool, layout.Split)
 	}
-	p := newShardGroup(layout, cfg.Group, cfg.Local, cfg.Mesh, cfg.Sync)
-	p.rounded = newAllReduce(p.sync, cfg.Averaging)
+	p := newShardGroup(layout, cfg.Group, cfg.Local, cfg.Mesh)
 	if !several {
 		p.places[0].ID = spec.Shard
 	}
@@ -101,55 +90,37 @@ func newGroup(b *backend.Backend, cfg TrainerConfig) (*group, error) {
 	if err != nil {
 		return nil, err
 	}
-	l, err := newLearning(b, spec.learning(), cfg.Programs, p, spec.Batch)
-	if err != nil {
-		return nil, err
-	}
+	g := &group{parameters: newParameters(b, spec.learning(), cfg.Programs, p, spec.Batch), positions: newPositions(spec, p.places, layout.Split),
+		spec: spec, noSwaps: cfg.Tempering.NoSwaps && spec.noisy() != nil}
 	if cfg.driven {
-		l.theta.Device = l.theta.Device.Training(true)
+		g.theta.Device = g.theta.Device.Training(true)
 	}
-	g := &group{learning: l, positions: newPositions(spec, p.places, layout.Split), spec: spec, onAll: cfg.GradientOn == "all" && several,
-		noSwaps: cfg.Tempering.NoSwaps && spec.noisy() != nil}
-	g.sameBatch, g.resident = cfg.SameRows && g.onGPU() && spec.Loss.DataNoise == 0 && !spec.FromData && spec.Context == 0, make([]residentBatch, len(p.places))
-	if labels := cfg.PositiveLabels; labels != nil {
-		g.classes = func(step int) []int32 { return labels(cfg.batchNumber(step)) }
-	}
-	g.counting = newCounting(b, cfg, len(p.places))
 	if spec.Past {
-		g.unshared = g.counting != nil && !slices.Contains(p.held, false)
-		unused := thetaTensor(make([]float32, l.theta.Size))
-		g.past = newPastModels(spec.Rungs, onChains(b, l.programs, spec, unused).Training(spec.Batch > 0))
+		unused := thetaTensor(make([]float32, g.theta.Size))
+		g.past = newPastModels(spec.Rungs, onChains(b, g.programs, spec, unused).Training(spec.Batch > 0))
 		backend.Release(unused)
 	}
 	for i, place := range p.places {
 		var chains *explore.Chains
 		if p.held[i] {
 			chains = g.newChains(place, spec.Pool/layout.Split)
-			chains.StatesStay = cfg.driven || g.keepsStatesOnDevice() // Driven chains read only their negatives.
+			chains.StatesStay = cfg.driven // Driven chains read only their negatives.
 		}
 		g.shards = append(g.shards, chains)
 	}
 	if spec.Variational {
-		g.setReference(*spec.Reference)
+		g.setReference(*spec.Gaussian())
 	}
 	return g, nil
 }
 
-// keepsStatesOnDevice reports whether the scans should not bring their states to the host. One shard learns from them on its device. On noise
-// levels the host reads them once in a step, which only for small ones takes longer than bringing them and their candidates in every scan.
-func (g *group) keepsStatesOnDevice() bool {
-	const maxSmall = 1 << 16
-	return g.spec.Batch > 0 && g.alone && (g.spec.noisy() == nil || g.spec.rows()*g.spec.dim() > maxSmall)
-}
-
 // newChains returns the chains of a place, with the given number of columns of the replay buffer.
 func (g *group) newChains(place Place, pool int) *explore.Chains {
-	rungs := [2]int{place.Rungs[0] + g.spec.FirstRung, place.Rungs[1] + g.spec.FirstRung}
-	spec := g.spec.exploring(rungs, place.Ladders[1]-place.Ladders[0], pool)
-	if g.past == nil || rungs[1] == g.spec.Rungs {
+	spec := g.spec.exploring(place.Rungs, place.Ladders[1]-place.Ladders[0], pool)
+	if g.past == nil || place.Rungs[1] == g.spec.Rungs {
 		return explore.New(g.theta.Device, spec, &g.theta.Theta, g.spec.Seed, place.ID)
 	}
-	return explore.New(g.past.device, spec, g.past.at(rungs[0]), g.spec.Seed, place.ID)
+	return explore.New(g.past.device, spec, g.past.at(place.Rungs[0]), g.spec.Seed, place.ID)
 }
 
 // heldShards yields the local shards with their places.
@@ -168,12 +139,9 @@ func (g *group) Close() {
 	for _, s := range g.heldShards() {
 		s.Close()
 	}
-	for _, r := range g.resident {
-		backend.Release(r.rows, r.weights)
-	}
 	g.early.sent.release()
 	g.past.close()
-	g.learning.close()
+	g.parameters.close()
 }
 
 // NewState returns the state at the start of a training: given weights, chains in live [rows·dim] and pool.
@@ -199,7 +167,7 @@ func (g *group) Load(st State) error {
 	if err := cmp.Or(learn.CheckLength("chains", len(st.Live), g.spec.rows()*dim), learn.CheckLength("pool", len(st.Pool), len(g.slots)*dim)); err != nil {
 		return err
 	}
-	if err := g.put(st.Rows, g.spec.byLabel() && g.spec.Ladder == 0); err != nil {
+	if err := g.put(st.Rows, g.spec.byLabel()); err != nil {
 		return fmt.Errorf("engine: load state: rows: %w", err)
 	}
 	if err := g.theta.Load(st.weights(), g.Lead()); err != nil {

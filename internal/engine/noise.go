@@ -40,8 +40,8 @@ func (s Spec) validateNoise() error {
 		return nil
 	}
 	_, walled := s.Sampler.Bounds()
-	if s.Rungs < 2 || s.Ladder > 0 || s.Reference == nil || s.base() != nil || s.Mixture != nil || s.Variational || s.Past || s.Virtual || s.Weighted || s.byLabel() || s.pooled() || walled || s.scaled() {
-		return errors.New("noise levels as rungs: want at least 2 rungs, a Gaussian reference that stays, exchange of states, and no base, pool, box, learnt scales or weights of negatives")
+	if s.Rungs < 2 || !is[*models.Gaussian](s.Reference) || s.Base != nil || s.Variational || s.Past || s.Virtual || s.Weighted || s.byLabel() || s.pooled() || walled || s.scaled() {
+		return errors.New("noise levels as rungs: want at least 2 rungs, a fixed Gaussian reference, exchange of states, and no base, pool, box, learnt scales or weights of negatives")
 	}
 	if s.Objective == nil && s.Batch > 0 {
 		if _, err := s.Loss.Build(); err != nil {
@@ -174,7 +174,7 @@ func works(r Result, ladders int) (down, up []float64) {
 }
 
 // sweepNoise decides the swaps of a scan, and applies them.
-func (t *Trainer) sweepNoise(scan uint64, r Result) (tempering.Swept, error) {
+func (t *TemperedChains) sweepNoise(scan uint64, r Result) (tempering.Swept, error) {
 	down, up := works(r, t.Chains())
 	swept, err := t.ensemble.SweepRatios(scan, nil, down, up)
 	if err != nil || t.replays {
@@ -195,7 +195,7 @@ func (t *Trainer) endMatching(report Report) (Report, error) {
 }
 
 // descend starts the chains of every rung by one descent from the reference. Every process computes all of them, which takes as long as a scan.
-func (t *Trainer) descend(ctx context.Context) error {
+func (t *TemperedChains) descend(ctx context.Context) error {
 	g := t.group
 	first := g.shards[slices.Index(g.held, true)]
 	levels, err := first.Noise().DescendContext(ctx, uint64(t.step), t.cfg.Spec.Shard, t.cfg.Spec.sigmas(t.betas()), t.Chains())

@@ -4,13 +4,13 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/internal/engine/explore"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
+	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
 // Draw says from which states the next scan starts, like [explore.Draw] but for all chains of a group, and has the weights of the rows from
 // which a step learns.
 type Draw struct {
-	Perm     []int32   // nil: no row moves; with `exchange: label` it moves β, and states stay
-	Incoming []float32 // if a shard has one rung of several
+	Perm []int32 // nil: no row moves; with `exchange: label` it moves β, and states stay
 	// Source and Slots are for a pool: rows and slots are numbered k·B + b and k·M + m.
 	Source, Slots []int32
 	Write         []int32   // in place of Source with a context, see [explore.Draw]
@@ -79,7 +79,7 @@ func (g *group) result(found []explore.Found) (r Result) {
 		v[i], v0[i] = f.V, f.V0
 		r.NonFinite += f.NonFinite
 	}
-	if g.spec.ladder() > 1 {
+	if g.spec.Rungs > 1 {
 		r.V, r.V0 = gather(g.at, v, 1), gather(g.at, v0, 1)
 	}
 	if len(found) == 1 {
@@ -106,11 +106,12 @@ type Programs = programs.Cache
 // Shard is a batch of chains with their common parameters, on one device. Row k·B + b has the chain of ladder b on rung k.
 // Parameters and states stay on the device between calls; a call returns energies and scalars. Only one goroutine may use
 // a shard.
-type Shard struct{ *group }
+type Shard struct{ *learningGroup }
 
 // NewShard does not compile yet: each program is compiled once, at its first call.
 func NewShard(b *backend.Backend, spec Spec) (*Shard, error) {
-	g, err := newGroup(b, TrainerConfig{Spec: spec})
+	spec.Optimizer.LR = schedules.Constant(1) // Each call of Train has its own rate.
+	g, err := newLearningGroup(b, TrainerConfig{Spec: spec})
 	if err != nil {
 		return nil, err
 	}

@@ -8,7 +8,6 @@ import (
 	"gonum.org/v1/gonum/mat"
 
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // Scale is what an adaptation has learnt about a rung, in the units of the states, for the steps' [samplers.Scales].
@@ -32,7 +31,7 @@ type learningScales struct {
 func (s Spec) scaled() bool { e := s.explored(); return e.Factored() || e.Widened() }
 
 // startScales returns the scales of the configuration, otherwise the widths of the reference, or 1.
-func (t *Trainer) startScales() *learningScales {
+func (t *TemperedChains) startScales() *learningScales {
 	sp := t.cfg.Spec
 	if !sp.scaled() {
 		return nil
@@ -41,10 +40,8 @@ func (t *Trainer) startScales() *learningScales {
 		return &learningScales{now: t.cfg.Start.Scales}
 	}
 	std := slices.Repeat([]float64{1}, sp.dim())
-	for _, q := range []*models.Gaussian{sp.Base, sp.Start, sp.Reference} {
-		if q != nil {
-			copy(std, q.Std)
-		}
+	if q := sp.Gaussian(); q != nil {
+		copy(std, q.Std)
 	}
 	e := sp.explored()
 	one := Scale{Width: std}
@@ -61,7 +58,7 @@ func (t *Trainer) startScales() *learningScales {
 }
 
 // setScales uploads the scales of the rungs to the device.
-func (t *Trainer) setScales() {
+func (t *TemperedChains) setScales() {
 	l := t.adapting.scales
 	if l == nil {
 		return
@@ -81,7 +78,7 @@ func (t *Trainer) setScales() {
 }
 
 // observeScales records the states after a scan.
-func (t *Trainer) observeScales() error {
+func (t *TemperedChains) observeScales() error {
 	l := t.adapting.scales
 	if l == nil {
 		return nil
@@ -109,7 +106,7 @@ func (t *Trainer) observeScales() error {
 
 // adaptScales is the part of an adaptation point of a training at which the rungs learn their scales: from the points since the last power of
 // two, so that the scales stay for longer and longer.
-func (t *Trainer) adaptScales() error {
+func (t *TemperedChains) adaptScales() error {
 	if !t.cfg.Spec.Sampler.Mass.Adapts() {
 		return nil
 	}
@@ -149,8 +146,8 @@ func (l *learningScales) unpack(factors, widths, sums []float64) error {
 		return nil
 	}
 	each := 3*dim + size
-	walking := (len(sums) - 1) / each
-	if walking < 1 || walking > k || len(sums) != 1+walking*each {
+	moving := (len(sums) - 1) / each
+	if moving < 1 || moving > k || len(sums) != 1+moving*each {
 		return fmt.Errorf("scale_sums: %d numbers, want 1 and %d for each rung", len(sums), each)
 	}
 	next := func(n int) (v []float64) {
@@ -158,7 +155,7 @@ func (l *learningScales) unpack(factors, widths, sums []float64) error {
 		return v
 	}
 	l.scans = next(1)[0]
-	l.mean, l.means, l.variance, l.slopes = next(walking*dim), next(walking*dim), next(walking*dim), next(walking*size)
+	l.mean, l.means, l.variance, l.slopes = next(moving*dim), next(moving*dim), next(moving*dim), next(moving*size)
 	return nil
 }
 
@@ -166,31 +163,31 @@ func (l *learningScales) unpack(factors, widths, sums []float64) error {
 const minScansForScales = 8
 
 // learnScales computes scales from a round. The next adapting round uses them and adapts the step sizes to them.
-func (t *Trainer) learnScales() {
+func (t *TemperedChains) learnScales() {
 	l := t.adapting.scales
 	if l == nil {
 		return
 	}
 	if l.scans >= minScansForScales {
 		sp, e := t.cfg.Spec, t.cfg.Spec.explored()
-		dim, walking := sp.dim(), len(l.mean)/sp.dim()
+		dim, moving := sp.dim(), len(l.mean)/sp.dim()
 		l.next = slices.Clone(l.now)
-		for k := range walking {
+		for k := range moving {
 			one := Scale{Width: make([]float64, dim)}
 			for i := range dim {
 				at := k*dim + i
 				mean := l.mean[at] / l.scans
 				one.Width[i] = math.Sqrt(l.variance[at]/l.scans + max(0, l.means[at]/l.scans-float64(mean*mean)))
 				if !(one.Width[i] > 0) || math.IsInf(one.Width[i], 0) {
-					one.Width[i] = l.now[sp.Rungs-walking+k].Width[i]
+					one.Width[i] = l.now[sp.Rungs-moving+k].Width[i]
 				}
 			}
 			if e.Factored() {
-				size := len(l.slopes) / walking
+				size := len(l.slopes) / moving
 				one.Factor = backend.Single(factorOf(l.slopes[k*size:(k+1)*size], 1/l.scans, one.Width, float64(sp.Chains)*(1+l.scans/4)))
 			}
 			one.Width = backend.Single(one.Width)
-			l.next[sp.Rungs-walking+k] = one
+			l.next[sp.Rungs-moving+k] = one
 		}
 	}
 	l.scans, l.mean, l.means, l.variance, l.slopes = 0, nil, nil, nil, nil
@@ -246,7 +243,7 @@ func factorOf(slopes []float64, by float64, width []float64, n float64) []float6
 
 // useScales starts to use the scales from the last round, with step sizes that suit a Gaussian with these scales: of the order of
 // dim^−1/3 for Langevin steps, dim^−1/4 for leapfrog steps.
-func (t *Trainer) useScales() error {
+func (t *TemperedChains) useScales() error {
 	a := &t.adapting
 	if a.scales == nil || a.scales.next == nil {
 		return nil
@@ -279,8 +276,8 @@ const maxLog = 10 * math.Ln2
 // A longer trajectory returns towards the start.
 const quarterTurn = math.Pi / 2
 
-// longest returns the largest step size in learnt scales; +Inf if there is no limit.
-func (s Spec) longest() float64 {
+// maxStepSize returns the largest step size in learnt scales; +Inf if there is no limit.
+func (s Spec) maxStepSize() float64 {
 	if l := s.Sampler.LeapfrogSteps; s.Sampler.Mass.Adapts() && l > 0 {
 		return quarterTurn / float64(l)
 	}

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -13,16 +12,16 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
-// StartAt is Start with given weights, in the flat order of the network's parameters. Chains must begin where the energy is finite: if the
-// first scans find an energy that is not, all starts are checked, those without a finite energy are drawn again, and the scans are
-// repeated.
-func (t *Trainer) StartAt(theta []float32) error {
+// StartAt draws the first states and makes the first scans, with weights in the flat order of the network's parameters. Chains must begin
+// where the energy is finite: if these scans find an energy that is not, all starts are checked, those without a finite energy are drawn
+// again, and the scans are repeated.
+func (t *TemperedChains) StartAt(theta []float32) error {
 	t.given = true
 	return t.startAt(context.Background(), theta)
 }
 
 // startAt starts the chains. On noise levels that is a descent of many evaluations, which ends with ctx.
-func (t *Trainer) startAt(ctx context.Context, theta []float32) error {
+func (t *TemperedChains) startAt(ctx context.Context, theta []float32) error {
 	sp := t.cfg.Spec
 	columns := sp.Chains
 	if sp.pooled() {
@@ -42,7 +41,7 @@ func (t *Trainer) startAt(ctx context.Context, theta []float32) error {
 	if err := t.placeFirstStates(rows, columns); err != nil {
 		return err
 	}
-	if strange, err := t.startWith(theta, rows); err != nil || !strange || sp.FromData {
+	if nonFinite, err := t.startWith(theta, rows); err != nil || !nonFinite || sp.FromData {
 		return err
 	}
 	if redrawn, err := t.redrawStarts(theta, rows, columns); err != nil || !redrawn {
@@ -53,7 +52,7 @@ func (t *Trainer) startAt(ctx context.Context, theta []float32) error {
 }
 
 // placeFirstStates writes those of [TrainerConfig.FirstStates] into rows, [rungs·columns·dim].
-func (t *Trainer) placeFirstStates(rows []float32, columns int) error {
+func (t *TemperedChains) placeFirstStates(rows []float32, columns int) error {
 	if t.cfg.FirstStates == nil {
 		return nil
 	}
@@ -85,9 +84,9 @@ func confine(sp *Spec, into []float32, state []float64) {
 	sp.Domain.Fold(into[:len(state)])
 }
 
-// startWith makes the first scans from given states of all columns. strange reports whether they found an energy that is not finite; it is
+// startWith makes the first scans from given states of all columns. nonFinite reports whether they found an energy that is not finite; it is
 // the same in all processes of a group.
-func (t *Trainer) startWith(theta, rows []float32) (strange bool, err error) {
+func (t *TemperedChains) startWith(theta, rows []float32) (nonFinite bool, err error) {
 	sp := t.cfg.Spec
 	live, pool := rows, []float32(nil)
 	if sp.pooled() {
@@ -107,11 +106,11 @@ func (t *Trainer) startWith(theta, rows []float32) (strange bool, err error) {
 			return false, err
 		}
 	}
-	return t.strange, nil
+	return t.nonFinite, nil
 }
 
 // begin resets everything to the first step, with the given weights, states of the chains, and states of the replay buffer. It makes no scan.
-func (t *Trainer) begin(theta, live, pool []float32) error {
+func (t *TemperedChains) begin(theta, live, pool []float32) error {
 	if err := t.rewind(); err != nil {
 		return err
 	}
@@ -120,14 +119,14 @@ func (t *Trainer) begin(theta, live, pool []float32) error {
 	if err := t.group.Load(first); err != nil {
 		return err
 	}
-	t.perm, t.strange = identityPerm(t.cfg.Spec.rows()), false
+	t.perm, t.nonFinite = identityPerm(t.cfg.Spec.rows()), false
 	t.equalWeights()
 	return t.setSteps(0)
 }
 
 // redrawStarts draws those of the first states [rungs·columns·dim] again at which the energy is not finite, and reports whether there were
 // any.
-func (t *Trainer) redrawStarts(theta, rows []float32, columns int) (redrawn bool, err error) {
+func (t *TemperedChains) redrawStarts(theta, rows []float32, columns int) (redrawn bool, err error) {
 	sp := t.cfg.Spec
 	dim, drawn := sp.dim(), 0
 	if sp.drawn() > 0 { // rung 0 has new states at every scan
@@ -168,10 +167,10 @@ func (t *Trainer) redrawStarts(theta, rows []float32, columns int) (redrawn bool
 type startFunc func(z *rng.Stream, rung int, into []float32)
 
 // startDistribution returns the distribution of the first states that buffer.init names.
-func (t *Trainer) startDistribution() startFunc {
+func (t *TemperedChains) startDistribution() startFunc {
 	sp, init, dim := t.cfg.Spec, t.cfg.Buffer.Init, t.cfg.Spec.dim()
 	mean, std, state := make([]float64, dim), make([]float64, dim), make([]float64, dim)
-	q := cmp.Or(sp.Start, sp.Reference, sp.Base)
+	q, initial := sp.Gaussian(), sp.Initial()
 	for i := range std {
 		switch {
 		case t.ring():
@@ -182,12 +181,18 @@ func (t *Trainer) startDistribution() startFunc {
 			std[i] = 1
 		}
 	}
-	sites := cmp.Or(sp.SiteReference, sp.SiteBase, new(models.UniformSites(sp.Space)))
+	sites, ok := initial.(*models.Sites)
+	if !ok {
+		sites = new(models.UniformSites(sp.Space))
+	}
+	if init == "normal" || t.ring() {
+		initial = nil
+	}
 	return func(z *rng.Stream, rung int, into []float32) {
 		switch {
 		case init == "point":
 			copy(state, t.cfg.Buffer.Point)
-		case init == "data" && (rung == sp.Rungs-1 || q == nil && sp.SiteReference == nil || sp.Flat != nil || sp.Domain != nil):
+		case init == "data" && (rung == sp.Rungs-1 || q == nil && sp.Reference == nil || sp.Wall() != nil || sp.Domain != nil):
 			// The hotter rungs start at the reference, unless the network alone is the energy: it may then have hard cores.
 			copy(state, t.cfg.dataRow(z.IntN, dim))
 		case sp.Space.Discrete():
@@ -201,10 +206,10 @@ func (t *Trainer) startDistribution() startFunc {
 			for i := range state {
 				state[i] = lo + float64((hi-lo)*z.Float64())
 			}
-		case sp.Restricted != nil && init != "normal" && !t.ring():
-			copy(state, sp.Restricted.Draw(z))
-		case sp.Mixture != nil && init != "normal" && !t.ring():
-			sp.Mixture.Draw(z.Float64, z.Normal, state)
+		case is[restrictedMixture](initial):
+			copy(state, initial.(restrictedMixture).Draw(z))
+		case is[*models.NormalMixture](initial):
+			initial.(*models.NormalMixture).Draw(z.Float64, z.Normal, state)
 		default:
 			for i := range state {
 				state[i] = mean[i] + float64(std[i]*z.Normal())
