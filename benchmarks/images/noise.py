@@ -41,7 +41,7 @@ def samples(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) 
         figures = json.loads((run / "evaluation.json").read_text())
         ladder = json.loads((run / "tempering.json").read_text())["rounds"][-1]
         fd, tv = judge(np.load(run / "samples.npz")["x"])
-        nll = "not reliable" if figures.get("nll_doubt") else f"{figures['nll']:.1f}"
+        nll = "not reliable" if figures.get("nll_doubt") else f"{figures['nll'] - figures.get('log_z_offset', 0):.1f}"
         log_z = f"{ladder['log_z']['bridge']:.2f} ± {ladder['log_z']['bridge_err']:.2f}"
         print(f"| {name} | {seed} | {fd:.1f} | {tv:.3f} | {nll} | {log_z} | {ladder['barrier']:.1f} | {figures['verdict'].split(':')[0]} |", flush=True)
 

@@ -46,7 +46,8 @@ def compare(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) 
             seconds = processor_seconds([program, "train", experiment, "--out", run, "-q", *settings])
             figures = json.loads((run / "evaluation.json").read_text())
             barrier = json.loads((run / "tempering.json").read_text())["rounds"][-1]["barrier"]
-            likelihood = "not reliable |" if figures.get("nll_doubt") else f"{figures['nll']:.1f} | {figures['dequantised_bits_per_dim']:.2f}"
+            scaled = (figures["nll"] or 0) - figures.get("log_z_offset", 0)
+            likelihood = "not reliable |" if figures.get("nll_doubt") else f"{scaled:.1f} | {figures['dequantised_bits_per_dim']:.2f}"
             fd = judge(torch.tensor(np.load(run / "samples.npz")["x"][:SAMPLES]).float() / 255)
             print(f"| {noise} | {seed} | {seconds:.0f} | {figures['verdict'].split(':')[0]} | {barrier:.1f} | {likelihood} | {fd:.2f} |", flush=True)
         began = time.process_time()

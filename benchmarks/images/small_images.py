@@ -122,7 +122,8 @@ def compare_photographs(program: pathlib.Path, args: argparse.Namespace, out: pa
     experiment.write_text(f"data: {{path: train.npz, test_path: test.npz, array: x, divide: 255}}\ntempering: {{sigma_min: {noise}}}\n")
     for seed in args.seeds:
         seconds, metrics, samples = train(program, experiment, out / f"noise-{noise}-seed-{seed}", [f"seed={seed}", *args.set], DRAWS * SAMPLES)
-        report(f"Kelvin, seed {seed}", f"{seconds:.0f}", f"{metrics['nll']:.2f}, base {metrics['base_nll']:.2f}", samples / 255)
+        nll, base = (metrics[key] - metrics["log_z_offset"] for key in ("nll", "base_nll"))  # of pixels from 0 to 1
+        report(f"Kelvin, seed {seed}", f"{seconds:.0f}", f"{nll:.2f}, base {base:.2f}", samples / 255)
     sets = 16 if is_cifar else 8
     control = cached(out / f"control-{noise}.pickle", lambda: ScaleMixture(data.reshape(len(data), -1), noise, sets))
     report(f"scale mixture, {sets} × 8", "", f"{control.nll(test.reshape(len(test), -1)):.2f}", control.samples(DRAWS * SAMPLES))

@@ -207,9 +207,9 @@ func printSummary(cmd console.Call, s *runs.Summary) error {
 	case ev.NLL != nil && ev.NLLDoubt != "":
 		parts = append(parts, "no reliable test NLL ("+console.ShortenDoubt(ev.NLLDoubt, ev.Verdict)+")")
 	case ev.NLL != nil:
-		text := fmt.Sprintf("test NLL %.3f nats", *ev.NLL+ev.NLLOffset)
+		text := fmt.Sprintf("test NLL %.3f nats", *ev.NLL)
 		if ev.NLLBox != nil {
-			text = fmt.Sprintf("test NLL %.1f nats, restricted to [%.3g, %.3g]² since the density has no finite integral", *ev.NLL+ev.NLLOffset, ev.NLLBox[0], ev.NLLBox[1])
+			text = fmt.Sprintf("test NLL %.1f nats, restricted to [%.3g, %.3g]² since the density has no finite integral", *ev.NLL, ev.NLLBox[0], ev.NLLBox[1])
 		}
 		if ev.SubspaceDim > 0 {
 			text += fmt.Sprintf(" in %d dimensions", ev.SubspaceDim)
@@ -218,7 +218,7 @@ func printSummary(cmd console.Call, s *runs.Summary) error {
 			text += " by bridge sampling"
 		}
 		if ev.BaseNLL != nil {
-			text += fmt.Sprintf(" (the mixture alone %.3f)", *ev.BaseNLL+ev.NLLOffset)
+			text += fmt.Sprintf(" (the mixture alone %.3f)", *ev.BaseNLL)
 		}
 		if ev.Entropy != nil {
 			text += fmt.Sprintf(" (entropy of the data distribution %.3f)", *ev.Entropy)

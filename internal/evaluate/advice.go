@@ -94,7 +94,7 @@ func (e Evaluator) advise(ev *Evaluation) {
 func (e Evaluator) describeOverfitting(ev *Evaluation) advice.Finding {
 	f := advice.Warnf("overfitted", "overfitted: held-out rows are %.2f ± %.2f nats less likely than training rows", *ev.Gap, *ev.GapError)
 	if ev.TrainNLL != nil && ev.NLL != nil && ev.NLLDoubt == "" {
-		f.Problem += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.inDataUnits(ev.NLL), *ev.inDataUnits(ev.TrainNLL))
+		f.Problem += fmt.Sprintf(" (NLL %.3f, and %.3f on training rows)", *ev.NLL, *ev.TrainNLL)
 	}
 	var r remedies
 	if c := e.Config; c.Train.Patience == 0 && c.Data.Path != "" && e.Kind() == model.Plain && !e.HasImages() {

@@ -31,13 +31,13 @@ type Blend struct {
 	// LogFactors are added to the log weights of the components of q, so that each keeps its share in the blend, [K]; nil for none.
 	LogFactors []float32 `json:"log_factors,omitempty"`
 
-	NLL          *float64 `json:"nll"`                 // of the test rows, scaled like [Evaluation.NLL]; nil without test rows
-	NLLDataUnits *float64 `json:"nll_data_units"`      // the same in the units of the data
+	NLL          *float64 `json:"nll"`                 // of the test rows, in the units of the data; nil without test rows
+	NLLDataUnits *float64 `json:"nll_data_units"`      // the same, see [Evaluation.NLLDataUnits]
 	NLLError     *float64 `json:"nll_std_err"`         // over the test rows, and with the error of log Z
 	LogZ         *float64 `json:"log_z"`               // in the units of the data
 	Doubt        string   `json:"nll_doubt,omitempty"` // why log Z is not reliable; else empty
 
-	// MixtureNLL is that of the mixture alone on the same rows, scaled like NLL. It is nil if the blend is in use.
+	// MixtureNLL is that of the mixture alone on the same rows. It is nil if the blend is in use.
 	MixtureNLL *float64 `json:"mixture_nll,omitempty"`
 	// Gain is the test NLL of the network alone minus that of the blend. It is nil if the blend is in use, or if either is not reliable.
 	Gain      *float64 `json:"gain,omitempty"`
@@ -141,11 +141,11 @@ func (e Evaluator) compareBlend(ctx context.Context, b *backend.Backend, ev *Eva
 	if math.IsNaN(stdErr) {
 		return errors.New("1 test row, want at least 2")
 	}
-	blend.NLL = &nll
-	blend.NLLDataUnits = new(nll - model.ScalingLogDet(e.Constants()))
+	blend.NLL = e.inDataUnits(nll)
+	blend.NLLDataUnits = blend.NLL
 	blend.NLLError = new(math.Hypot(stdErr, blend.logZError))
 	ofMixture, _ := network.with(mixture).mean()
-	blend.MixtureNLL = &ofMixture
+	blend.MixtureNLL = e.inDataUnits(ofMixture)
 	ev.Blend = blend
 	ev.judgeBlend(network, nlls.values)
 	return nil
@@ -203,7 +203,7 @@ func (ev *Evaluation) blendNumbers(nats string) []Number {
 	case blend.Doubt != "":
 		nll.Missing = blend.Doubt
 	default:
-		nll.Value = blend.NLLDataUnits
+		nll.Value = blend.NLL
 	}
 	return []Number{nll, beta}
 }

@@ -44,7 +44,7 @@ func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, err
 	blend := sample.describe(float64(sample.fitBeta(meanV, betaSteps)) / betaSteps)
 	ofMixture, _ := network.with(mixture).mean()
 	gain, stdErr := -float64(blend.Beta*meanV)-blend.stateLogZ, blend.Beta*stdErrOfV // log p − log q = −βV − log Z
-	values := append(e.nllValues(&Evaluation{NLL: new(ofMixture - gain), NLLDoubt: blend.Doubt}), runlog.Value{Key: logZKey, Number: blend.stateLogZ})
+	values := append(e.nllValues(ofMixture-gain, blend.Doubt != ""), runlog.Value{Key: logZKey, Number: blend.stateLogZ})
 	if !math.IsNaN(stdErr) {
 		values = append(values, runlog.Value{Key: GainKey, Number: beyondRounding(gain, stdErr)}, runlog.Value{Key: GainStdErrKey, Number: stdErr})
 	}

@@ -322,13 +322,13 @@ func (e conditionalRecipe) measureFit(ev *Evaluation, test, train measuredRows) 
 	if math.IsNaN(nll+stdErr) || math.IsInf(nll, 0) {
 		return nil
 	}
-	g := generalisation{gap: *ev.NLL - nll, stdErr: math.Hypot(stdErr, valueOrZero(ev.NLLError))}
+	g := generalisation{gap: ev.stateNLL - nll, stdErr: math.Hypot(stdErr, valueOrZero(ev.NLLError))}
 	g.network, g.networkErr = g.gap, g.stdErr
 	if e.model.Contexts().CorrectsMixture() {
 		onTraining, trainingErr := train.weighted(e.model.Data, e.lossTo(mixture, train)).mean()
 		g.network, g.networkErr = behind-onTraining, math.Hypot(behindErr, trainingErr)
 	}
-	ev.TrainNLL, ev.Gap, ev.GapError, ev.Overfitted = &nll, &g.gap, &g.stdErr, g.overfitted(e.model.Data.Dim) && !e.expectsGap()
+	ev.TrainNLL, ev.Gap, ev.GapError, ev.Overfitted = e.evaluator.inDataUnits(nll), &g.gap, &g.stdErr, g.overfitted(e.model.Data.Dim) && !e.expectsGap()
 	return nil
 }
 

@@ -43,7 +43,7 @@ func (e conditionalRecipe) monitorRows(ctx context.Context, m *Monitor) ([]runlo
 	if math.IsNaN(nll) || math.IsInf(nll, 0) { // this can happen for a while, for a network without a base
 		return nil, nil
 	}
-	return e.evaluator.nllValues(&Evaluation{NLL: &nll, NLLDoubt: rows.doubt()}), nil
+	return e.evaluator.nllValues(nll, rows.doubt() != ""), nil
 }
 
 // gainOverMixture returns the likelihood from the draws of the model's mixture density network, see [contexts.Ranking].
@@ -66,7 +66,7 @@ func (e conditionalRecipe) gainOverMixture(ctx context.Context, m *Monitor) ([]r
 	if math.IsNaN(gain) || math.IsInf(gain, 0) {
 		return nil, nil
 	}
-	out := e.evaluator.nllValues(&Evaluation{NLL: new(-logDensity - gain)})
+	out := e.evaluator.nllValues(-logDensity-gain, false)
 	if e.model.Contexts().CorrectsMixture() && !math.IsNaN(gainErr) { // early stopping then keeps the mixture unless the gain is certain
 		out = append(out, runlog.Value{Key: GainKey, Number: gain}, runlog.Value{Key: GainStdErrKey, Number: gainErr})
 	}

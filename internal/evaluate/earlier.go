@@ -1,6 +1,7 @@
 package evaluate
 
 import (
+	"cmp"
 	"regexp"
 	"strconv"
 	"strings"
@@ -8,13 +9,33 @@ import (
 
 // This file has what only the evaluations that earlier versions have stored need.
 
-// RestoreLogZUnits converts every log Z of an evaluation that an earlier version has stored to the units of the data. Its NLLOffset must
-// be set. It leaves other evaluations as they are.
-func RestoreLogZUnits(ev *Evaluation) {
+// RestoreUnits converts the likelihoods and every log Z of an evaluation that an earlier version has stored to the units of the data. Its
+// NLLOffset must be set, and is 0 afterwards. It leaves other evaluations as they are.
+func RestoreUnits(ev *Evaluation) {
 	by := ev.NLLOffset
-	if by == 0 || ev.LogZOffset != 0 {
+	if b := ev.Blend; b != nil && b.NLL != nil {
+		ofBlend := by
+		if b.NLLDataUnits != nil { // The network alone may have had no likelihood, and so no offset.
+			ofBlend = *b.NLLDataUnits - *b.NLL
+		}
+		b.NLL = cmp.Or(b.NLLDataUnits, shifted(b.NLL, by))
+		b.NLLDataUnits, b.MixtureNLL = b.NLL, shifted(b.MixtureNLL, ofBlend)
+	}
+	if by == 0 {
 		return
 	}
+	if ev.LogZOffset == 0 {
+		restoreLogZ(ev, by)
+	}
+	ev.NLL, ev.TrainNLL, ev.BaseNLL = shifted(ev.NLL, by), shifted(ev.TrainNLL, by), shifted(ev.BaseNLL, by)
+	ev.NLLDataUnits, ev.NLLOffset = ev.NLL, 0
+	for i := range ev.Estimates {
+		ev.Estimates[i].NLL += by
+	}
+}
+
+// restoreLogZ adds a number of nats to every log Z.
+func restoreLogZ(ev *Evaluation, by float64) {
 	ev.LogZOffset, ev.LogZ = by, shifted(ev.LogZ, by)
 	if ev.Blend != nil {
 		ev.Blend.LogZ = shifted(ev.Blend.LogZ, by)

@@ -22,19 +22,18 @@ type Evaluation struct {
 	Step    int    `json:"step"`
 	Backend string `json:"backend"`
 
-	// NLLDataUnits is the mean −log p(x) over the test rows in the units of the data, in nats: the test NLL that reports show.
+	// NLLDataUnits equals NLL. Programs read it that were written when NLL was that of the scaled rows.
 	NLLDataUnits *float64 `json:"nll_data_units"`
-	// NLLOffset is added to NLL, TrainNLL, BaseNLL and the NLL of Estimates for the units of the data. These are likelihoods of the rows as
-	// data.standardise and data.divide have scaled them, so it is 0 without a scaling, and under a transform of the columns.
+	// NLLOffset is 0, except in the files of those versions, see [RestoreUnits].
 	NLLOffset float64 `json:"nll_offset,omitempty"`
 
-	NLL      *float64 `json:"nll"`          // mean −log p over the scaled test rows, in nats
+	NLL      *float64 `json:"nll"`          // mean −log p over the test rows, in nats; like every likelihood here in the units of the data
 	NLLKind  string   `json:"nll_kind"`     // quadrature: exact; bridge: with log Z from the ladder; importance: from draws of the mixture; contexts: with a log Z for each; divergence, divergence_estimate: of a flow; empty without an NLL
 	NLLError *float64 `json:"nll_std_err"`  // standard error over the test rows and, for a bridge, over the ladders
 	BitsPer  *float64 `json:"bits_per_dim"` // the same in bits per dimension, in the units of the data's file
 	LogZ     *float64 `json:"log_z"`        // log ∫ exp(−E) over rows in the units of the data, so that log p = −E − log Z
-	// LogZOffset is the part of every log Z here that converts it from scaled rows to the units of the data. It equals NLLOffset; files of
-	// earlier versions lack it, see [RestoreLogZUnits].
+	// LogZOffset is the part of every log Z and of every NLL that converts it from scaled rows to the units of the data.
+	// Files of earlier versions lack it, see [RestoreUnits].
 	LogZOffset float64 `json:"log_z_offset,omitempty"`
 	// LogZError is its standard error if it is from importance sampling. That of a ladder is in Evidence.
 	LogZError *float64 `json:"log_z_std_err,omitempty"`
@@ -195,6 +194,8 @@ type Evaluation struct {
 	BufferMMD2    *float64 `json:"buffer_mmd2"`
 	BufferFrechet *float64 `json:"buffer_frechet"`
 	BufferClassTV *float64 `json:"buffer_class_tv"`
+
+	stateNLL float64 // NLL before its conversion
 
 	buffer     []float32               // the states that these are of
 	classifier *diagnostics.Classifier // nil until one is trained

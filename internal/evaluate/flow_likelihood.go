@@ -63,7 +63,7 @@ func (e flowRecipe) annotateLikelihood(ctx context.Context, b *backend.Backend, 
 	}
 	trainNLL, trainErr := train.mean()
 	g := generalisation{network: testNLL - trainNLL, networkErr: math.Hypot(testErr, trainErr)}
-	ev.TrainNLL, ev.Gap, ev.GapError = &trainNLL, &g.network, &g.networkErr
+	ev.TrainNLL, ev.Gap, ev.GapError = evaluator.inDataUnits(trainNLL), &g.network, &g.networkErr
 	if field.SpansSubspace() {
 		ev.Notes = append(ev.Notes, "the rows lie in a subspace, where a thin enough density has any likelihood: it is not compared with baselines")
 		return nil

@@ -65,7 +65,7 @@ func (e Evaluator) evaluateFit(ctx context.Context, ev *Evaluation, l engine.Lea
 	if ev.LogZ == nil {
 		return nil
 	}
-	ev.TrainNLL = new(train + *StateLogZ(ev))
+	ev.TrainNLL = e.inDataUnits(train + *StateLogZ(ev))
 	if ev.subspace != nil { // a baseline reaches any likelihood there, by being thin enough
 		return nil
 	}

@@ -97,12 +97,12 @@ func (e Evaluator) nllWith(logZ float64, l engine.Learner) (nll, stdErr float64,
 // nll and logZ are those of the scaled rows, as the energies give them.
 func (e Evaluator) setNLL(ev *Evaluation, kind string, nll, logZ, stdErr float64) {
 	ev.LogZOffset = model.LogZOffset(e.Model)
-	ev.NLL, ev.LogZ, ev.NLLKind = &nll, shifted(&logZ, ev.LogZOffset), kind
+	ev.NLL, ev.LogZ, ev.NLLKind = e.inDataUnits(nll), shifted(&logZ, ev.LogZOffset), kind
+	ev.NLLDataUnits, ev.stateNLL = ev.NLL, nll
 	if !math.IsNaN(stdErr) {
 		ev.NLLError = &stdErr
 	}
 	ev.BitsPer = new(e.bitsPer(nll))
-	SetUnits(ev, e.Constants())
 }
 
 // bitsPer converts the NLL of a scaled row, in nats, to bits for each site or each cell of the file, in its units.

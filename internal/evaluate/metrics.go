@@ -40,11 +40,11 @@ func (d Direction) String() string { return [...]string{"lower", "", "higher"}[d
 // Numbers returns all metrics that an evaluation can have, in the order of display, including those without a value.
 // Likelihoods are in the units of the data.
 func (ev *Evaluation) Numbers() []Number {
-	quoted, unquoted, training, bits := ev.Quoted(), (*float64)(nil), ev.inDataUnits(ev.TrainNLL), ev.BitsPer
+	quoted, unquoted, training, bits := ev.Quoted(), (*float64)(nil), ev.TrainNLL, ev.BitsPer
 	dequantised, bound := ev.DequantisedBits, ev.DequantisedBitsBound
 	if quoted == nil {
 		dequantised, bound = nil, nil
-		unquoted, training, bits = ev.inDataUnits(ev.NLL), nil, nil
+		unquoted, training, bits = ev.NLL, nil, nil
 	}
 	gap := fmt.Sprintf("± %.2g nats, by which held-out rows are less likely", valueOrZero(ev.GapError))
 	if ev.Overfitted {
@@ -59,7 +59,7 @@ func (ev *Evaluation) Numbers() []Number {
 	}
 	best := ev.bestBaseline(func(Estimate) bool { return true })
 	for _, e := range ev.Estimates {
-		out = append(out, Number{Title: "NLL of a " + e.Name, Unit: "nats", Format: nats, Head: best == nil || e.Name == best.Name, Value: ev.inDataUnits(&e.NLL), Remark: e.Setting + ", same rows"})
+		out = append(out, Number{Title: "NLL of a " + e.Name, Unit: "nats", Format: nats, Head: best == nil || e.Name == best.Name, Value: &e.NLL, Remark: e.Setting + ", same rows"})
 	}
 	out = append(out, ev.blendNumbers(nats)...)
 	var modes *float64
@@ -67,7 +67,7 @@ func (ev *Evaluation) Numbers() []Number {
 		modes = new(float64(*ev.ModesHit))
 	}
 	return append(out, []Number{
-		{Key: "base_nll", Title: "NLL of the mixture alone", Unit: "nats", Format: nats, Value: ev.inDataUnits(ev.BaseNLL), Remark: "same rows; without the network and any trees"},
+		{Key: "base_nll", Title: "NLL of the mixture alone", Unit: "nats", Format: nats, Value: ev.BaseNLL, Remark: "same rows; without the network and any trees"},
 		{Key: "true_nll", Title: "NLL of the data's own distribution", Unit: "nats", Format: nats, Head: true, Value: ev.TrueNLL, Remark: "same rows; the best that a model can expect"},
 		{Key: "entropy", Title: "entropy of the data distribution", Unit: "nats", Format: "%.4f", Head: ev.TrueNLL == nil, Value: ev.Entropy, Remark: "nats; the expected NLL of a perfect model"},
 		{Key: "bits_per_dim", Title: "bits per dimension", Format: "%.3f", Head: true, Value: bits, Remark: "the test NLL per column or pixel, in the units of the data"},
@@ -151,7 +151,7 @@ func (ev *Evaluation) Quoted() *float64 {
 	if ev.isInDoubt() {
 		return nil
 	}
-	return ev.inDataUnits(ev.NLL)
+	return ev.NLL
 }
 
 // isInDoubt reports whether log Z is not reliable, or only that of a box.

@@ -144,15 +144,14 @@ func (m *Monitor) likelihood(ctx context.Context, e Evaluator, b *backend.Backen
 	return append(values, gaps...), err
 }
 
-// nllValues returns the NLL of an evaluation for a record, in the units of the data.
-func (e Evaluator) nllValues(ev *Evaluation) []runlog.Value {
-	SetUnits(ev, e.Constants())
-	if ev.Quoted() == nil {
-		return []runlog.Value{{Key: NLLInDoubtKey, Number: *ev.NLLDataUnits}}
+// nllValues returns an NLL of scaled rows for a record, in the units of the data.
+func (e Evaluator) nllValues(nll float64, isInDoubt bool) []runlog.Value {
+	if isInDoubt {
+		return []runlog.Value{{Key: NLLInDoubtKey, Number: *e.inDataUnits(nll)}}
 	}
-	out := []runlog.Value{{Key: NLLKey, Number: *ev.NLLDataUnits}}
-	if ev.NLLOffset != 0 {
-		out = append(out, runlog.Value{Key: ScaledNLLKey, Number: *ev.NLL})
+	out := []runlog.Value{{Key: NLLKey, Number: *e.inDataUnits(nll)}}
+	if model.LogZOffset(e.Model) != 0 {
+		out = append(out, runlog.Value{Key: ScaledNLLKey, Number: nll})
 	}
 	return out
 }
@@ -172,7 +171,7 @@ func (m *Monitor) directOrByLadder(ctx context.Context, e Evaluator, b *backend.
 	case err != nil && !isGridError(err):
 		return nil, err
 	case ev.NLL != nil:
-		return append(e.nllValues(ev), runlog.Value{Key: logZKey, Number: *StateLogZ(ev)}), nil
+		return append(e.nllValues(ev.stateNLL, ev.isInDoubt()), runlog.Value{Key: logZKey, Number: *StateLogZ(ev)}), nil
 	}
 	round, err := m.measureLadder(ctx, e, b, w)
 	if err != nil {
@@ -186,8 +185,8 @@ func (m *Monitor) directOrByLadder(ctx context.Context, e Evaluator, b *backend.
 	if err != nil {
 		return nil, err
 	}
-	ev.NLL, ev.NLLDoubt = &nll, round.LogZDoubt()
-	out := append(e.nllValues(ev), runlog.Value{Key: logZKey, Number: logZ}, runlog.Value{Key: logZRestartsKey, Number: float64(round.Restarts)})
+	ev.NLLDoubt = round.LogZDoubt()
+	out := append(e.nllValues(nll, ev.isInDoubt()), runlog.Value{Key: logZKey, Number: logZ}, runlog.Value{Key: logZRestartsKey, Number: float64(round.Restarts)})
 	if stdErr := round.LogZ.BridgeErr; !math.IsNaN(stdErr) {
 		out = append(out, runlog.Value{Key: logZStdErrKey, Number: stdErr})
 	}

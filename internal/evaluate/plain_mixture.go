@@ -22,7 +22,7 @@ func (e mixtureRecipe) describe(ev *Evaluation) {
 
 func (e mixtureRecipe) directLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner, maxStates float64) error {
 	if ev.statesGain { // The checks of a training do not need it.
-		ev.BaseNLL = new(tableRecipe(e).nllOfBase())
+		ev.BaseNLL = e.evaluator.inDataUnits(tableRecipe(e).nllOfBase())
 	}
 	return e.plainRecipe.directLikelihood(ctx, b, w, ev, l, maxStates)
 }

@@ -51,8 +51,7 @@ func (e scalesRecipe) baseNLL() float64 {
 }
 
 func (e scalesRecipe) directLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner, _ float64) error {
-	SetUnits(ev, e.model.Constants())
-	ev.BaseNLL = new(e.baseNLL())
+	ev.BaseNLL = e.evaluator.inDataUnits(e.baseNLL())
 	draws := e.evaluator.drawsOfMixture(imagesAtEnd)
 	defer draws.programs.Close()
 	g, err := draws.gain(ctx, e.model, b, w.Theta)
@@ -74,7 +73,7 @@ func (e scalesRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backen
 	if err != nil {
 		return nil, err
 	}
-	out := e.evaluator.nllValues(&Evaluation{NLL: new(e.baseNLL() - g.gain), NLLDoubt: g.doubt})
+	out := e.evaluator.nllValues(e.baseNLL()-g.gain, g.doubt != "")
 	if g.doubt == "" && !math.IsNaN(g.gainErr) {
 		out = append(out, runlog.Value{Key: GainKey, Number: g.gain}, runlog.Value{Key: GainStdErrKey, Number: g.gainErr})
 	}

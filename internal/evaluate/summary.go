@@ -134,7 +134,7 @@ func (ev *Evaluation) aboutLikelihood() string {
 		return "The model's density has no finite integral: it explains the data only inside a box."
 	}
 	decimals := min(ev.nllDecimals(), 3)
-	text := fmt.Sprintf("The test NLL is %.*f nats per row", decimals, *ev.inDataUnits(ev.NLL))
+	text := fmt.Sprintf("The test NLL is %.*f nats per row", decimals, *ev.NLL)
 	if ev.SubspaceDim > 0 {
 		text += fmt.Sprintf(", in the %d dimensions that the rows span", ev.SubspaceDim)
 	}

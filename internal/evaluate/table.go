@@ -103,7 +103,7 @@ func (e tableRecipe) monitor(ctx context.Context, m *Monitor, b *backend.Backend
 		g.gain -= optimism * max(0, m.draws.sharpening(e.model, g.drawn))
 	}
 	g.gain = beyondRounding(g.gain, g.gainErr)
-	out := e.evaluator.nllValues(&Evaluation{NLL: new(e.nllOfBase() + optimism - g.gain), NLLDoubt: g.doubt})
+	out := e.evaluator.nllValues(e.nllOfBase()+optimism-g.gain, g.doubt != "")
 	if g.doubt == "" && !math.IsNaN(g.gainErr) {
 		out = append(out, runlog.Value{Key: GainKey, Number: g.gain}, runlog.Value{Key: GainStdErrKey, Number: g.gainErr})
 	}

@@ -131,8 +131,7 @@ func withoutNoise(z []float64, q *models.NormalMixture) []float64 {
 // importanceLikelihood adds the likelihood under the mixture alone to an evaluation, and that of the model if it has none yet and draws of the
 // mixture give a reliable log Z.
 func (e tableRecipe) importanceLikelihood(ctx context.Context, b *backend.Backend, w model.Snapshot, ev *Evaluation, l engine.Learner) error {
-	SetUnits(ev, e.model.Constants())
-	ev.BaseNLL = new(e.nllOfBase() + e.evaluator.averageTestRows(func(i int) float64 { return e.model.Table().LogCorrection(e.model.Test, i) }))
+	ev.BaseNLL = e.evaluator.inDataUnits(e.nllOfBase() + e.evaluator.averageTestRows(func(i int) float64 { return e.model.Table().LogCorrection(e.model.Test, i) }))
 	if ev.NLL != nil {
 		return nil
 	}

@@ -55,9 +55,14 @@ backend: {kind: KIND}
 	}
 	const tolerance = 0.15 // The ladder has an error of about 0.02, and the scaling is that of the training rows alone.
 	for name, got := range map[string]float64{"log_z": *ev.LogZ, "the evidence": ev.Evidence.Bridge, "the ladder": ev.Drawn().Final().LogZ.Bridge,
-		"the blend": *ev.Blend.LogZ - ev.Blend.stateLogZ, "the NLL": *ev.NLLDataUnits - *ev.NLL} {
+		"the blend": *ev.Blend.LogZ - ev.Blend.stateLogZ, "the NLL": *ev.NLL - ev.stateNLL} {
 		if math.Abs(got-want) > tolerance {
 			t.Errorf("%s has %g, want %g", name, got, want)
+		}
+	}
+	for name, got := range map[string]float64{"training": *ev.TrainNLL, "blend": *ev.Blend.NLL, "mixture": *ev.Blend.MixtureNLL, "baseline": ev.Estimates[0].NLL} {
+		if math.Abs(got-*ev.NLL) > want/5 {
+			t.Errorf("the NLL of the %s is %g, want the units of %g", name, got, *ev.NLL)
 		}
 	}
 	var stated float64
@@ -67,15 +72,20 @@ backend: {kind: KIND}
 	}
 }
 
-func TestAnEarlierEvaluationGetsLogZInTheUnitsOfTheData(t *testing.T) {
-	const stored = `{"nll": 4, "nll_offset": -6.5, "nll_data_units": -2.5, "log_z": 3.18, "evidence": {"bridge": 3.18}, "blend": {"log_z": 1},
+func TestAnEarlierEvaluationGetsTheUnitsOfTheData(t *testing.T) {
+	const stored = `{"nll": 4, "nll_offset": -6.5, "nll_data_units": -2.5, "log_z": 3.18, "evidence": {"bridge": 3.18}, "train_nll": 3, "base_nll": 5,
+		"simple_estimates": [{"nll": 6}], "blend": {"log_z": 1, "nll": 3.5, "nll_data_units": -3, "mixture_nll": 4.5},
 		"verdict": "mixes: 90 restarts, log Z 3.180 ± 0.012"}`
 	ev := &Evaluation{}
 	if err := json.Unmarshal([]byte(stored), ev); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 {
-		RestoreLogZUnits(ev)
+		RestoreUnits(ev)
+		nlls := []float64{*ev.NLL, *ev.NLLDataUnits, ev.NLLOffset, *ev.TrainNLL, *ev.BaseNLL, ev.Estimates[0].NLL, *ev.Blend.NLL, *ev.Blend.MixtureNLL}
+		if want := []float64{-2.5, -2.5, 0, -3.5, -1.5, -0.5, -3, -2}; !slices.Equal(nlls, want) {
+			t.Errorf("%v, want %v", nlls, want)
+		}
 		got := fmt.Sprintf("%.2f %.2f %.2f %.2f %s", *ev.LogZ, *StateLogZ(ev), ev.Evidence.Bridge, *ev.Blend.LogZ, ev.Verdict)
 		if want := "-3.32 3.18 -3.32 -5.50 mixes: 90 restarts, log Z -3.320 ± 0.012"; got != want {
 			t.Errorf("%s, want %s", got, want)

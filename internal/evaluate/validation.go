@@ -80,7 +80,7 @@ func (e Evaluator) validateLikelihood(ctx context.Context, b *backend.Backend, w
 		return err
 	}
 	var energy weighted
-	err, offset := e.checkBox(), ev.NLLOffset
+	err, offset := e.checkBox(), ev.LogZOffset
 	if isFlow {
 		energy, err = e.measureFlow(ctx, b, w)
 	} else if offset += *StateLogZ(ev); err == nil {

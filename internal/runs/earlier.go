@@ -68,9 +68,9 @@ func (f folder) earlierColumns(cfg *experiment.Config) []string {
 	return d.NumberColumns()
 }
 
-// restoreUnits converts the likelihoods of an evaluation that an earlier version wrote to the units of the data. The scaling comes from the
+// findUnits sets the NLLOffset of an evaluation that an earlier version wrote without it. The scaling comes from the
 // file of the weights, which is large, and only read if the experiment scales its rows. If that file lacks it, NLLDataUnits stays nil.
-func restoreUnits(dir string, ev *evaluate.Evaluation) {
+func findUnits(dir string, ev *evaluate.Evaluation) {
 	text, err := files.ReadText(filepath.Join(dir, model.ExperimentFile))
 	if err != nil {
 		return
@@ -79,6 +79,8 @@ func restoreUnits(dir string, ev *evaluate.Evaluation) {
 	if settings["data.standardise"] != "true" && cmp.Or(settings["data.divide"], "1") == "1" {
 		ev.NLLDataUnits = ev.NLL
 	} else if constants, err := model.ReadConstants(filepath.Join(dir, ParamsFile)); err == nil && constants != nil {
-		evaluate.SetUnits(ev, *constants)
+		if ev.NLLOffset = -model.ScalingLogDet(*constants); ev.NLLOffset == 0 {
+			ev.NLLDataUnits = ev.NLL
+		}
 	}
 }

@@ -95,9 +95,9 @@ func storedRead(dir string) (*evaluate.Evaluation, error) {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	if ev.NLLDataUnits == nil && (ev.NLL != nil || ev.Evidence != nil || ev.Blend != nil) && ev.LogZOffset == 0 {
-		restoreUnits(dir, ev)
+		findUnits(dir, ev)
 	}
-	evaluate.RestoreLogZUnits(ev)
+	evaluate.RestoreUnits(ev)
 	return ev, nil
 }
 

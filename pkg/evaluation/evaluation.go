@@ -5,10 +5,9 @@ import "github.com/kelvin-ebm/kelvin/internal/evaluate"
 // Evaluation compares a trained model with rows that it was not trained on. It has a field for each key of a run's evaluation.json, which
 // is its form in JSON. A pointer is nil if the metric does not exist. The fields that most programs read:
 //
-//	NLLDataUnits *float64 // mean −log p(x) over the test rows in the units of the data, in nats
-//	NLL          *float64 // the same for the scaled rows that the network gets
-//	NLLError     *float64 // the standard error of both
-//	NLLDoubt     string   // why they are not reliable; empty if they are
+//	NLL          *float64 // mean −log p(x) over the test rows in the units of the data, in nats
+//	NLLError     *float64 // its standard error
+//	NLLDoubt     string   // why it is not reliable; empty if it is
 //	LogZ         *float64 // log ∫ exp(−E) over rows in the units of the data
 //	TrainNLL     *float64 // NLL for the training rows
 //	Overfitted   bool     // test rows are much less likely than training rows

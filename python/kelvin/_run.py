@@ -145,7 +145,7 @@ class Run:
     def evaluation(self) -> dict[str, Any]:
         """Likelihood, distances, log Z and remarks about them, with the names of `coordinator evaluate -o json`.
 
-        "nll_data_units" is the test NLL in the units of the data, like log_prob; "nll" is that of the rows as `standardise` has scaled them.
+        Likelihoods are in the units of the data, like log_prob.
         Figures of earlier weights, as after a training that was continued and interrupted, are refused with the reason "outdated".
         """
         found, doubt = self._checked_evaluation()
@@ -166,7 +166,8 @@ class Run:
             said = _program.run("evaluate", "--run", self.folder, "--stored", "-o", "json", variables={"KELVIN_CALLER": f"python:{task}"})
         except _program.KelvinError as refusal:
             return found, str(refusal) if refusal.reason == "outdated" else f"{_UNCHECKED}: {refusal}"
-        return self._overruled({**found, **json.loads(said or "{}")}), ""  # the program adds what earlier versions did not store
+        found.pop("nll_offset", None)  # the program converts what earlier versions have stored, and adds what they have not
+        return self._overruled({**found, **json.loads(said or "{}")}), ""
 
     def _outdated(self) -> bool:
         return os.path.exists(self._path("evaluation.json")) and bool(self._checked_evaluation()[1])
@@ -536,7 +537,7 @@ class Run:
         if outdated:
             return f"Run({self.folder!r}, not evaluated)"
         if (nll := found.get("nll")) is not None:
-            figures = f", {nll + found.get('nll_offset', 0):.3f} nats per row" + (" (in doubt)" if found.get("nll_doubt") else "")
+            figures = f", {nll:.3f} nats per row" + (" (in doubt)" if found.get("nll_doubt") else "")
         if found.get("poor_fit"):
             figures += ", poor fit"
         return f"Run({self.folder!r}{figures})"

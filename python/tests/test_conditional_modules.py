@@ -166,4 +166,4 @@ def test_a_flow_has_quantiles_and_a_likelihood():
     residuals = (y[:200].reshape(200, -1) - 10 - x[:200] @ SLOPES) / NOISE
     truth = (-(residuals**2) / 2 - np.log(NOISE * np.sqrt(2 * np.pi))).sum(1).mean()
     assert abs(run.log_prob(y[:200], context=x[:200]).mean() - truth) < 0.5
-    assert abs(run.evaluation["nll_data_units"] + truth) < 0.5 + 3 * run.evaluation["nll_std_err"]
+    assert abs(run.evaluation["nll"] + truth) < 0.5 + 3 * run.evaluation["nll_std_err"]

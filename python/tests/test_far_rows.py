@@ -76,6 +76,6 @@ def test_a_typo_among_the_test_rows_does_not_decide_their_likelihood(tmp_path):
     held_out[0, 0] = 100
     np.savez(tmp_path / "test.npz", x=held_out)
     run = kelvin.train(rows, make_mlp(4), read={"test_path": str(tmp_path / "test.npz")}, steps=300, out=tmp_path / "run", **QUICK)
-    assert run.evaluation["nll_data_units"] == pytest.approx(-np.mean(run.log_prob(held_out)), abs=1e-3)
-    assert run.evaluation["nll_data_units"] < clean + 0.2
-    assert run.evaluation["blend"]["nll_data_units"] < clean + 0.2
+    assert run.evaluation["nll"] == pytest.approx(-np.mean(run.log_prob(held_out)), abs=1e-3)
+    assert run.evaluation["nll"] < clean + 0.2
+    assert run.evaluation["blend"]["nll"] < clean + 0.2

@@ -62,7 +62,7 @@ def test_a_trained_flow_has_the_density_of_its_mixture():
     np.testing.assert_array_equal(run.energy(held), -log_prob)
     found = run.evaluation
     assert found["nll_kind"] == "divergence" and found["log_z"] == 0
-    assert abs(found["nll_data_units"] + true_log_prob(ROWS).mean()) < 0.05 + 3 * found["nll_std_err"]
+    assert abs(found["nll"] + true_log_prob(ROWS).mean()) < 0.05 + 3 * found["nll_std_err"]
     baselines = {baseline["name"]: baseline["better"] for baseline in found["simple_estimates"]}
     assert abs(baselines["Gaussian mixture"]) < 0.06 and baselines["Gaussian"] < -0.2
 

@@ -34,7 +34,7 @@ def test_a_sweep_averages_its_seeds_and_goes_on():
     assert table["validation_nll"].is_monotonic_increasing and table.attrs["lead"]["difference"] == table["validation_nll"].diff()[1]
     a, b = (kelvin.open(folder).evaluation for folder in table["runs"][0])
     assert a["checksum"] == b["checksum"]
-    assert table["nll"][0] == pytest.approx((a["nll_data_units"] + b["nll_data_units"]) / 2)
+    assert table["nll"][0] == pytest.approx((a["nll"] + b["nll"]) / 2)
     assert table["nll_seed_err"][0] == pytest.approx(abs(a["nll"] - b["nll"]) / 2)
     assert "\nseed: 1\n" in pathlib.Path("study/best.yaml").read_text()
     _program.run("config", "validate", "study/best.yaml")

@@ -39,8 +39,8 @@ assert abs(np.median(abs(draws)) - position[0, 0] / 4) < 0.08 and abs((draws > 0
 assert abs(values.detach().numpy() - bars.energy(signed[:5], context=images[:5])).max() < 1e-3
 
 exact = np.log(2 * np.pi * np.e * 0.1**2)
-print("policy:", policy.evaluation["nll_data_units"], exact, north.mean(0))
-assert policy.evaluation["nll_data_units"] < exact + 0.3 and np.median(north[:, 1]) > 0.7
+print("policy:", policy.evaluation["nll"], exact, north.mean(0))
+assert policy.evaluation["nll"] < exact + 0.3 and np.median(north[:, 1]) > 0.7
 
 location, log_scale = np.meshgrid(np.linspace(-2, 2, 81), np.linspace(-1, 1, 81))
 z = (seen[:, :, None] - location) / np.exp(log_scale)
