@@ -28,18 +28,20 @@ type comparedSetting struct {
 
 // comparison is the JSON output.
 type comparison struct {
-	By       string            `json:"by"`             // the key of the figure that ranks
-	Keys     []string          `json:"keys"`           // by which the settings are named
-	Figures  []string          `json:"figures"`        // the keys of those that some run has, in the order of the table
-	Settings []comparedSetting `json:"settings"`       // the best first
-	Lead     *summary.Lead     `json:"lead,omitempty"` // of the best setting over the second
+	By       string            `json:"by"`                         // the key of the figure that ranks
+	Keys     []string          `json:"keys"`                       // by which the settings are named
+	Figures  []string          `json:"figures"`                    // the keys of those that some run has, in the order of the table
+	Settings []comparedSetting `json:"settings"`                   // the best first
+	Mixture  *summary.Setting  `json:"mixture,omitempty"`          // the row of the mixture, which has no runs and no rank
+	Unbeaten bool              `json:"mixture_unbeaten,omitempty"` // no setting is clearly ahead of it
+	Lead     *summary.Lead     `json:"lead,omitempty"`             // of the best setting over the second
 	Notes    []string          `json:"notes"`
 	Runs     []comparedRun     `json:"runs"`
 	Picture  string            `json:"picture"` // "" if no run has a curve
 }
 
 func describeComparison(c *runs.Comparison, picture string) comparison {
-	out := comparison{By: c.By.Key, Keys: append([]string{}, c.Keys...), Figures: []string{}, Lead: c.Lead, Notes: append([]string{}, concludeComparison(c)...), Picture: picture}
+	out := comparison{By: c.By.Key, Keys: append([]string{}, c.Keys...), Figures: []string{}, Mixture: c.Mixture, Unbeaten: c.IsMixtureUnbeaten(), Lead: c.Lead, Notes: append([]string{}, concludeComparison(c)...), Picture: picture}
 	for _, f := range c.Figures {
 		out.Figures = append(out.Figures, f.Key)
 	}
@@ -76,10 +78,16 @@ func tabulateRuns(c *runs.Comparison) *console.Sheet {
 	for _, r := range c.Runs {
 		s.Header = append(s.Header, r.Name)
 	}
+	if c.Mixture != nil {
+		s.Header = append(s.Header, summary.MixtureName)
+	}
 	addRow := func(title string, cell func(i int, r *runs.Outcome) string) {
 		row := []any{title}
 		for i, r := range c.Runs {
 			row = append(row, cell(i, r))
+		}
+		if c.Mixture != nil {
+			row = append(row, "–")
 		}
 		s.Row(row...)
 	}
@@ -87,7 +95,10 @@ func tabulateRuns(c *runs.Comparison) *console.Sheet {
 		addRow(d.Key, func(i int, _ *runs.Outcome) string { return console.Shorten(console.OrDash(d.Values[i]), 60) })
 	}
 	for _, f := range c.Figures {
-		addRow(f.Title, func(_ int, r *runs.Outcome) string { return r.FormatFigure(f) })
+		addRow(f.Title, func(_ int, r *runs.Outcome) string { return c.SettingOf(r).Format(f) })
+		if c.Mixture != nil {
+			s.Rows[len(s.Rows)-1][len(c.Runs)+1] = c.Mixture.Format(f)
+		}
 	}
 	addRow("step", func(_ int, r *runs.Outcome) string { return progress.FormatSteps(r.Steps, r.StepsWanted) })
 	addRow("state", func(_ int, r *runs.Outcome) string { return r.State })
@@ -98,7 +109,7 @@ func tabulateRuns(c *runs.Comparison) *console.Sheet {
 func tabulateSettings(c *runs.Comparison, name func(*summary.Run) string) *console.Sheet {
 	var main, lesser []summary.Figure
 	for _, f := range c.Figures {
-		if f.Key == c.By.Key || summary.Validation+f.Key == c.By.Key || slices.Contains([]string{summary.NLLKey, summary.MMDKey, "detection_auroc", summary.SecondsKey}, f.Key) {
+		if f.Key == c.By.Key || summary.Validation+f.Key == c.By.Key || slices.Contains([]string{summary.NLLKey, summary.GainKey, summary.MMDKey, "detection_auroc", summary.SecondsKey}, f.Key) {
 			main = append(main, f)
 		} else {
 			lesser = append(lesser, f)
@@ -112,7 +123,11 @@ func tabulateSettings(c *runs.Comparison, name func(*summary.Run) string) *conso
 	for _, f := range lesser {
 		s.Header = append(s.Header, f.Title)
 	}
-	for _, setting := range c.Settings {
+	rows := c.Settings
+	if c.Mixture != nil {
+		rows = append(slices.Clip(rows), c.Mixture)
+	}
+	for _, setting := range rows {
 		row := []any{console.OrDash(formatRank(setting))}
 		for _, key := range c.Keys {
 			row = append(row, console.Shorten(console.OrDash(setting.Values[key]), 40))
@@ -125,6 +140,9 @@ func tabulateSettings(c *runs.Comparison, name func(*summary.Run) string) *conso
 			if names = append(names, name(r)); !r.Evaluated {
 				names[len(names)-1] += " (" + r.State + ")"
 			}
+		}
+		if setting == c.Mixture {
+			row[0], names = summary.MixtureName, []string{"–"}
 		}
 		row = append(row, console.Shorten(strings.Join(names, " "), 60))
 		for _, f := range lesser {
@@ -170,6 +188,9 @@ func tabulateNumbers(c *runs.Comparison) *console.Sheet {
 		addColumn(f.Key, "_seed_err", func(s *summary.Setting) map[string]float64 { return s.Errors })
 		addColumn(f.Key, "_row_err", func(s *summary.Setting) map[string]float64 { return s.RowErrors })
 	}
+	for _, key := range []string{summary.MixtureKey, summary.BetaKey} {
+		addColumn(key, "", func(s *summary.Setting) map[string]float64 { return s.Figures })
+	}
 	s.Header = append(s.Header, "runs")
 	for i, setting := range c.Settings {
 		s.Rows[i] = append(s.Rows[i], strings.Join(listPlaces(c, setting), " "))
@@ -188,7 +209,11 @@ func explainEnds(c *runs.Comparison, name func(*summary.Run) string) (notes []st
 }
 
 // concludeComparison returns the lines that say what the table shows, and what it cannot show.
-func concludeComparison(c *runs.Comparison) (notes []string) {
+func concludeComparison(c *runs.Comparison) []string {
+	return append(concludeRanking(c), c.DescribeMixture()...)
+}
+
+func concludeRanking(c *runs.Comparison) (notes []string) {
 	for _, s := range c.Settings {
 		if why := c.WhyUnranked(s); why != "" && slices.ContainsFunc(s.Runs, func(r *summary.Run) bool { return r.Evaluated }) {
 			notes = append(notes, fmt.Sprintf("%s is not ranked: %s", s.Name, why))

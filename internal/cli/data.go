@@ -29,7 +29,7 @@ func newDataCommand() *cobra.Command {
 		Use:   "data",
 		Short: "Look at data as a training run would read them",
 	}
-	cmd.AddCommand(newDataShowCommand())
+	cmd.AddCommand(newDataShowCommand(), newDataSplitCommand())
 	return cmd
 }
 

@@ -87,6 +87,7 @@ func (r *energiesRequest) bind(cmd console.Call) {
 	f.StringVar(&r.out, "out", "energies.npz", "npz `file`, or a table if it ends in .csv")
 	f.BoolVar(&r.asked.OddCells, "odd-cells", false, "name the cell of each row that is least likely given the others, with the value that was expected")
 	f.BoolVar(&r.asked.Classes, "classes", false, "write p(class | x) too, for a run whose rows have labels")
+	f.BoolVar(&r.asked.OfMixture, "mixture", false, "ask the Student mixture with which the run is compared, in place of its model")
 	f.StringVar(&r.contexts, "contexts", "", "`file` with a context for each point, or one for all, for a conditional model (default: those in POINTS)")
 	f.StringVar(&r.label, "label", "", "`class` of all points, for p(x | class) of a flow with labels")
 	r.effort.add(cmd)

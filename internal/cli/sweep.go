@@ -2,6 +2,7 @@ package cli
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -47,6 +48,7 @@ type sweepFlags struct {
 	submit    bool
 
 	chooseKeys bool
+	exports    string
 
 	budget time.Duration
 	figure figureFile
@@ -110,8 +112,8 @@ run the same command with a longer budget. From eight settings on, settings.png 
 	f.out.AddWithCSV(cmd)
 	cmd.Flags().BoolVar(&f.chooseKeys, "choose-data-keys", false, "for the Python package, as that of train")
 	cmd.Flags().Lookup("choose-data-keys").Hidden = true
-	fl.StringVar(&f.plan.Given, "given", "", "for the Python package: the experiment of this call, whose network must be the sweep's")
-	fl.Lookup("given").Hidden = true
+	fl.StringVar(&f.exports, "exports", "", "for the Python package: a JSON file that lists the experiments of its networks")
+	fl.Lookup("exports").Hidden = true
 	fl.Lookup("patience").Usage += "; once runs are submitted, a sweep waits without limit unless this is given"
 	console.AddEvents(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error { return f.run(cmd, args[0]) }
@@ -152,6 +154,15 @@ func (f *sweepFlags) check(cmd *cobra.Command) error {
 	f.plan.DataDir = f.limits.Dir
 	if f.chooseKeys {
 		f.plan.Reader = completingReader{}
+	}
+	if f.exports != "" {
+		text, err := os.ReadFile(f.exports)
+		if err == nil {
+			err = json.Unmarshal(text, &f.plan.Exports)
+		}
+		if err != nil {
+			return console.FlagErrorf("--exports", "%w", err)
+		}
 	}
 	if err := f.figure.read(cmd); err != nil {
 		return err

@@ -94,10 +94,11 @@ func sweepSheet(r *sweep.Result, picture, matters string) *console.Sheet {
 	if matters != "" {
 		s.Notes = append(s.Notes, matters)
 	}
-	s.Notes = append(s.Notes, concludeComparison(r.Comparison)...)
+	s.Notes = append(s.Notes, concludeRanking(r.Comparison)...)
 	if r.BestFile != "" {
 		s.Notes = append(s.Notes, "its settings are an experiment: "+runlog.CommandLine("coordinator", "train", r.BestFile))
 	}
+	s.Notes = append(s.Notes, r.DescribeMixture()...)
 	return s
 }
 

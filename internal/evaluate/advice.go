@@ -87,6 +87,7 @@ func (e Evaluator) advise(ev *Evaluation) {
 		add(f)
 	}
 	add(e.wrongMarginals(ev))
+	add(ev.describeIdleNetwork())
 	ev.Findings = e.findings(ev)
 	ev.setAdvice(all)
 }

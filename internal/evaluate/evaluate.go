@@ -55,6 +55,7 @@ func (e Evaluator) evaluate(ctx context.Context, b *backend.Backend, l engine.Le
 	cfg := e.Config
 	ev := &Evaluation{Name: cfg.Name, Step: l.Step(), Backend: b.Kind(), TestRows: e.Test.N(), Samples: cfg.Evaluate.Samples, Explorer: sampling.Explorer(cfg.Sampler)}
 	ev.LogZOffset, ev.Duration = model.LogZOffset(e.Model), model.ChosenDuration(e.Model)
+	ev.Sigma = cfg.Recipe().Sigma
 	ev.hasGivenLabels = e.Contexts().AreClasses() || cfg.Sampler.Label != nil
 	if note := e.RowsNote(); note != "" {
 		ev.Notes = append(ev.Notes, note)
@@ -122,6 +123,7 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 		optional(baselines.encoded.evaluateFit(ctx, ev, l, baselines))
 		optional(e.evaluator.compareBlend(ctx, b, ev, l))
 		optional(recipe.annotateLikelihood(ctx, b, w, ev))
+		optional(baselines.encoded.completeMixture(ev))
 		optional(recipe.reviseSamples(ctx, b, w, ev))
 	}
 	releaseHelpers(ctx)
@@ -156,6 +158,7 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 		e.evaluator.compareMarginals(ev)
 	}
 	optional(e.evaluator.evaluateBuffer(ev, l))
+	e.evaluator.describeBlendInUse(ev)
 	ev.summariseFit()
 	e.evaluator.advise(ev)
 	return ev, nil

@@ -66,6 +66,12 @@ type Evaluation struct {
 	// models report it. It is nil without tempering.covariance.
 	DequantisedBitsBound *float64 `json:"dequantised_bits_per_dim_bound"`
 
+	// MixtureNLL is that of the test rows under the mixture that Kelvin fits without a network: the Student mixture, else the model's own
+	// base, else the best other mixture among the baselines. Gain is that minus a reliable NLL, on the rows that have both.
+	MixtureNLL *float64 `json:"mixture_nll"`
+	Gain       *float64 `json:"gain"`
+	GainError  *float64 `json:"gain_std_err"`
+
 	TrainNLL   *float64           `json:"train_nll"`                  // mean −log p(x) over the training rows
 	Gap        *float64           `json:"generalisation_gap"`         // how much less likely test rows are than training rows, in nats; needs no log Z
 	GapError   *float64           `json:"generalisation_gap_std_err"` // its standard error over the rows
@@ -102,6 +108,11 @@ type Evaluation struct {
 	Duration float64 `json:"duration,omitempty"`
 	// RateFactor is the mean factor by which lagging chains have lowered the learning rate over the training; 0 if they never did.
 	RateFactor float64 `json:"learning_rate_factor,omitempty"`
+
+	// Method states the training with its numbers, in one paragraph. Only stored evaluations have it, and not those of earlier versions.
+	Method string `json:"method,omitempty"`
+	// Sigma is the noise of denoising score matching without a loss.sigma, in whitened coordinates; else 0.
+	Sigma float64 `json:"loss_sigma,omitempty"`
 
 	// Fit compares the model with its best baseline, and its samples with the test rows, in one line; empty if neither was possible.
 	// Verdict says nothing about that.

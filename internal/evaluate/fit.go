@@ -8,11 +8,12 @@ import (
 	"strings"
 
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 )
 
 // A difference is only reported as a poor fit if it is large as well as certain: with enough rows, every model differs from its data.
 const (
-	minBaselineLead = 0.01 // nats per row
+	minBaselineLead = summary.MinLead // nats per row
 	easyAUROC       = 0.7
 	easyMMD2        = 0.02 // the kernel is at most 1
 )
@@ -99,8 +100,9 @@ func (ev *Evaluation) againstBaseline() (answer, text string) {
 	return "About as good.", "level with its best baseline, a " + best.Name
 }
 
-// summariseFit sets Fit and PoorFit.
+// summariseFit sets Fit, PoorFit and the gain over the mixture.
 func (ev *Evaluation) summariseFit() {
+	AddGain(ev)
 	var parts []string
 	if _, text := ev.againstBaseline(); text != "" {
 		parts = append(parts, text)

@@ -7,6 +7,7 @@ import (
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 )
 
 // generalisation is the difference between the mean energies of held-out and training rows. It equals the difference of the log-likelihoods
@@ -19,7 +20,7 @@ type generalisation struct {
 }
 
 // significantErrors is the number of standard errors at which a difference counts as certain.
-const significantErrors = 3
+const significantErrors = summary.SignificantErrors
 
 // overfitted reports whether the difference is certainly larger than in a normal fit, for which a tenth of a nat times the root of the
 // dimension is allowed.

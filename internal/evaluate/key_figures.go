@@ -68,12 +68,22 @@ func ResultOf(ev *Evaluation) *summary.Result {
 			r.Missing[n.Key] = fmt.Sprintf("%.*s", maxReason, usertext.OneLine(n.Missing))
 		}
 	}
-	for key, stdErr := range map[string]*float64{summary.NLLKey: ev.NLLError, "generalisation_gap": ev.GapError} {
+	for key, stdErr := range map[string]*float64{summary.NLLKey: ev.NLLError, summary.GainKey: ev.GainError, "generalisation_gap": ev.GapError} {
 		if _, has := r.Figures[key]; has && stdErr != nil {
 			r.Errors[key] = *stdErr
 		}
 	}
+	if ev.MixtureNLL != nil {
+		r.Figures[summary.MixtureKey] = *ev.MixtureNLL
+	}
+	if IsOfBlend(ev) {
+		r.Figures[summary.BetaKey] = ev.Blend.Beta
+	}
+	r.PoorFit, r.Kept = ev.PoorFit, ev.Kept
 	if v := ev.Validation; v != nil {
+		if v.MixtureNLL != nil {
+			r.Figures[summary.Validation+summary.MixtureKey] = *v.MixtureNLL
+		}
 		r.ValidationRows, r.Batches = v.Rows, v.Batches
 		for key, value := range v.listFigures() {
 			if value != nil {

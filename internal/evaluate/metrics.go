@@ -54,6 +54,7 @@ func (ev *Evaluation) Numbers() []Number {
 	out := []Number{
 		{Key: "nll", Title: "test NLL", Unit: "nats", Format: nats, Better: Lower, Head: true, Value: quoted, Remark: ev.nllRemark(), Missing: cmp.Or(ev.NLLDoubt, ev.NLLNote, ev.Withheld)},
 		{Title: "NLL, not reliable", Unit: "nats", Format: nats, Value: unquoted, Remark: ev.nllRemark()},
+		ev.gainNumber(nats),
 		{Key: "train_nll", Title: "training NLL", Unit: "nats", Format: nats, Head: true, Value: training, Remark: "of rows that the model has seen"},
 		{Key: "generalisation_gap", Title: "generalisation gap", Unit: "nats", Format: "%.4f", Better: Lower, Value: ev.Gap, Remark: gap},
 	}

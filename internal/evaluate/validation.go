@@ -20,11 +20,12 @@ import (
 
 // Validation has metrics of the validation rows, in the units of the data. Each is nil unless the same metric of the test rows is reliable.
 type Validation struct {
-	Rows     int       `json:"rows"`
-	NLL      *float64  `json:"nll,omitempty"`
-	Batches  []float64 `json:"batches,omitempty"` // the NLL of equal parts of the rows, in their order; nil unless all were measured so
-	MMD2     *float64  `json:"mmd2,omitempty"`
-	SlicedW2 *float64  `json:"sliced_w2,omitempty"`
+	Rows       int       `json:"rows"`
+	NLL        *float64  `json:"nll,omitempty"`
+	MixtureNLL *float64  `json:"mixture_nll,omitempty"` // see [Evaluation.MixtureNLL]; also if the model's is not reliable
+	Batches    []float64 `json:"batches,omitempty"`     // the NLL of equal parts of the rows, in their order; nil unless all were measured so
+	MMD2       *float64  `json:"mmd2,omitempty"`
+	SlicedW2   *float64  `json:"sliced_w2,omitempty"`
 }
 
 // addValidation sets the checksum of the rows and the metrics of the validation rows. A failure leaves a note.
@@ -36,7 +37,9 @@ func (e Evaluator) addValidation(ctx context.Context, b *backend.Backend, w mode
 	if err == nil && rows != nil && rows.N() > 1 {
 		m := *e.Model
 		m.Test, ev.Validation = rows, &Validation{Rows: rows.N()}
-		err = errors.Join(New(m.Encoded()).validateLikelihood(ctx, b, w, ev, l), New(&m).validateSamples(ev))
+		encoded := New(m.Encoded())
+		ev.Validation.MixtureNLL, err = encoded.measureMixture(ev)
+		err = errors.Join(err, encoded.validateLikelihood(ctx, b, w, ev, l), New(&m).validateSamples(ev))
 	}
 	if err != nil && ctx.Err() == nil {
 		ev.Notes = append(ev.Notes, fmt.Sprintf("on the validation rows: %v", err))

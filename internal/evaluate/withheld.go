@@ -10,6 +10,7 @@ func (e Evaluator) withholdTestFigures(ev *Evaluation) {
 	}
 	for _, metric := range []**float64{
 		&ev.NLL, &ev.NLLDataUnits, &ev.NLLError, &ev.BitsPer, &ev.TrueNLL, &ev.DequantisedBits, &ev.DequantisedBitsBound, &ev.TrainNLL, &ev.Gap, &ev.GapError, &ev.BaseNLL,
+		&ev.MixtureNLL, &ev.Gain, &ev.GainError,
 		&ev.Detection, &ev.DetectionNullSD, &ev.DetectionTrain, &ev.MMD2, &ev.MMDNullSD, &ev.MMDPValue, &ev.SlicedW1, &ev.SlicedW2, &ev.BufferMMD2,
 		&ev.Frechet, &ev.FrechetNull, &ev.BufferFrechet, &ev.Coverage50, &ev.Coverage90,
 	} {

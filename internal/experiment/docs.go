@@ -32,9 +32,10 @@ type keyDoc struct {
 // docs describes every key of Config outside `data` and `model`, whose packages describe their own.
 func docs() map[string]keyDoc {
 	return map[string]keyDoc{
-		"name":   {text: "name of the run and of its folder", follows: "the file's name"},
-		"seed":   {text: "seed of all random numbers: the same seed gives exactly the same results on the same backend", min: 0},
-		"accept": {text: "codes of findings that mean a wrong result, for which the work is not to stop: " + strings.Join(advice.ListWrongCodes(), ", ")},
+		"name":    {text: "name of the run and of its folder", follows: "the file's name"},
+		"seed":    {text: "seed of all random numbers: the same seed gives exactly the same results on the same backend", min: 0},
+		"accept":  {text: "codes of findings that mean a wrong result, for which the work is not to stop: " + strings.Join(advice.ListWrongCodes(), ", ")},
+		"network": {text: "a name for the network, under which comparisons list it; runs with one name count as one network, also if their files differ, as with the first weights of each seed"},
 
 		"data":         {text: "the data to learn; each dataset has its own keys"},
 		"data.dataset": {text: "a toy distribution, or the format of a file; left out, it is detected from the content of data.path", oneOf: namesOf("data")},

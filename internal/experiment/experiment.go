@@ -43,7 +43,8 @@ import (
 type Config struct {
 	Name      string                `yaml:"name"`
 	Seed      uint64                `yaml:"seed"`
-	Accept    []string              `yaml:"accept,omitempty"` // codes of findings whose wrong result does not stop the work
+	Accept    []string              `yaml:"accept,omitempty"`                    // codes of findings whose wrong result does not stop the work
+	Network   string                `yaml:"network,omitempty" json:",omitempty"` // its name in comparisons
 	Data      datasets.Config       `yaml:"data"`
 	Model     models.Config         `yaml:"model"`
 	Loss      losses.Config         `yaml:"loss"`

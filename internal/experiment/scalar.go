@@ -147,7 +147,7 @@ func truth(text string) (value, is bool) {
 }
 
 // freeText has the keys whose value is any text that the user chose. All other keys take words in lower case.
-var freeText = []string{"name", "path", "test_path", "params", "metadata", "teacher", "file", "alphabet", "array", "sheet", "labels", "test_labels", "row_weights", "repeats", "separator", "decimal", "encoding"}
+var freeText = []string{"name", "network", "path", "test_path", "params", "metadata", "teacher", "file", "alphabet", "array", "sheet", "labels", "test_labels", "row_weights", "repeats", "separator", "decimal", "encoding"}
 
 // word returns the word that a key was set to, in lower case: Adam is adam. Free text and the names in lists are not changed.
 func word(path, text string) string {

@@ -92,11 +92,11 @@ func (st studentMixtures) largeMixture() *students.Mixture {
 // their own, and toy distributions their true density.
 func (st studentMixtures) hasLargeBaseline() bool {
 	m := st.model
-	if m.Kind() != Plain || m.molecule != nil {
+	if m.Kind() != Plain && m.Kind() != Flow || m.molecule != nil {
 		return false
 	}
 	_, _, _, isImage := m.Data.Image()
-	return m.fittedMixture() != nil || m.Config.Recipe().Level >= experiment.RecipeAllowsMixture && !isImage && m.Data.Law == nil
+	return m.fittedMixture() != nil || (m.Kind() == Flow || m.Config.Recipe().Level >= experiment.RecipeAllowsMixture) && !isImage && m.Data.Law == nil
 }
 
 // CompareMixtures returns by how many nats the large mixture makes each of some states [n·dim] more likely than the small one does, [n]; nil
@@ -113,7 +113,7 @@ func CompareMixtures(m *Model, states []float64) []float64 {
 }
 
 // FitBaseline returns the large mixture of the training rows without noise, normalised within the model's domain; nil if the model is not
-// compared with it. It is only fitted if the model has not stored it.
+// compared with it. It is only fitted, once, if the model has not stored it.
 func FitBaseline(m *Model) (*students.Mixture, error) {
 	if !m.studentMixtures().hasLargeBaseline() {
 		return nil, nil
@@ -121,7 +121,13 @@ func FitBaseline(m *Model) (*students.Mixture, error) {
 	if large := m.studentMixtures().largeMixture(); large != nil && m.Config.Loss.DataNoise == 0 {
 		return large, nil
 	}
-	return m.studentMixtures().fitLarge(0, nil)
+	return m.students.known.baseline.Of(nil, "", func() (*students.Mixture, error) {
+		withRows, err := WithRows(m)
+		if err != nil {
+			return nil, fmt.Errorf("the mixture is fitted to the training rows, which cannot be read: %w", err)
+		}
+		return withRows.studentMixtures().fitLarge(0, nil)
+	})
 }
 
 // planLarge returns the most components that the large mixture of a new training has, and the most bytes that its fit takes on the

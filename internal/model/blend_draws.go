@@ -8,6 +8,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/fit/fitonce"
 	"github.com/kelvin-ebm/kelvin/internal/fit/normals"
+	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
@@ -109,6 +110,7 @@ func (m *Model) drawInside(q BlendMixture, stream *rng.Stream, n int) (states []
 type blendMemos struct {
 	logDensities fitonce.Memo[[]float64]
 	farMass      fitonce.Memo[float64]
+	baseline     fitonce.Memo[*students.Mixture] // see [FitBaseline]
 }
 
 // EvaluateMixtureOfBlend returns log q at states [n·dim], [n]. It remembers the last results.

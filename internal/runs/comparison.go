@@ -2,6 +2,7 @@ package runs
 
 import (
 	"cmp"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -40,7 +41,7 @@ func Compare(runs []*Outcome, by string) (*Comparison, error) {
 	if err != nil {
 		return nil, err
 	}
-	differences = mergeCopies(runs, differences)
+	differences = mergeCopies(runs, dropNetworkFiles(runs, differences))
 	return CompareBy(runs, differences, chooseNamingKeys(runs, differences), by), nil
 }
 
@@ -57,7 +58,8 @@ func CompareBy(runs []*Outcome, differences []experiment.Difference, keys []stri
 	}
 	c.Ranking = summary.Rank(settings, c.chooseFigure(by))
 	for _, f := range evaluate.KeyFigures() {
-		if c.hasAny(func(r *Outcome) bool { return r.Has(f.Key) }) {
+		isMeaningless := f.Key == summary.LossKey && f.Key != c.By.Key && c.hasUnlikeLosses()
+		if !isMeaningless && c.hasAny(func(r *Outcome) bool { return r.Has(f.Key) }) {
 			c.Figures = append(c.Figures, f)
 		}
 	}
@@ -115,6 +117,10 @@ func (c *Comparison) newSetting(group []int) *summary.Setting {
 
 func (c *Comparison) hasAny(is func(*Outcome) bool) bool { return slices.ContainsFunc(c.Runs, is) }
 
+func (c *Comparison) hasUnlikeLosses() bool {
+	return c.hasAny(func(r *Outcome) bool { return r.Loss != c.Runs[0].Loss })
+}
+
 // chooseFigure returns the figure that ranks. The usual one is the first of NLL, MMD² and loss that all evaluated models can have. One whose
 // likelihood or samples are unreliable could have had them, and so does not change the choice.
 func (c *Comparison) chooseFigure(key string) summary.Figure {
@@ -142,13 +148,21 @@ func (c *Comparison) OutcomesOf(s *summary.Setting) (runs []*Outcome) {
 	return runs
 }
 
+// SettingOf returns the setting of one of the runs.
+func (c *Comparison) SettingOf(r *Outcome) *summary.Setting {
+	return c.Settings[slices.IndexFunc(c.Settings, func(s *summary.Setting) bool { return slices.Contains(s.Runs, r.Run) })]
+}
+
 // HasSeeds reports whether some setting has several runs.
 func (c *Comparison) HasSeeds() bool { return len(c.Settings) < len(c.Runs) }
 
 // SharesFirstWeights reports whether the seeds of some setting all read their first weights from one file.
 func (c *Comparison) SharesFirstWeights() bool {
 	return slices.ContainsFunc(c.Settings, func(s *summary.Setting) bool {
-		cfg := c.outcomes[s.Runs[0]].Config
-		return len(s.Runs) > 1 && (cfg.Model.FromFile() || cfg.Train.Params != "")
+		if len(s.Runs) < 2 {
+			return false
+		}
+		a, b := c.outcomes[s.Runs[0]].Config, c.outcomes[s.Runs[1]].Config
+		return a.Model.FromFile() && (a.Network == "" || maps.Equal(a.ModelFiles(), b.ModelFiles())) || a.Train.Params != ""
 	})
 }

@@ -1,11 +1,11 @@
 package runs
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"gonum.org/v1/gonum/stat"
 
@@ -18,11 +18,8 @@ import (
 // ErrNoRecords is returned for the curves of runs without records.
 var ErrNoRecords = errors.New("curves: no records yet")
 
-// maxLossPanels is the largest number of different losses that get a panel each; with more, none has one.
-const maxLossPanels = 6
-
-// Curves draws one curve for each setting: the mean of its seeds, in a band of its standard error. Held-out figures come first. Columns with
-// a list for pairs or rungs have their lowest value.
+// Curves draws the held-out figures with one curve for each setting: the mean of its seeds, in a band of its standard error. The likelihood
+// has the mixture as a level, and a dot for the final weights of each run.
 func (c *Comparison) Curves() (*plots.Figure, error) {
 	steps, drawn := 0, 0
 	for _, r := range c.Runs {
@@ -35,61 +32,65 @@ func (c *Comparison) Curves() (*plots.Figure, error) {
 	}
 	o := plots.CurvesOptions{Title: fmt.Sprintf("Training of %d runs", drawn), Subtitle: fmt.Sprintf("up to %d steps", steps)}
 	if c.HasSeeds() {
-		o.Subtitle += "; means of the seeds, with their standard errors"
+		o.Subtitle += "; seeds: mean ± standard error"
 	}
-	return plots.Curves(o, c.listPanels()...)
+	panels := c.listPanels()
+	if len(panels) == 0 {
+		return nil, ErrNoRecords
+	}
+	if slices.ContainsFunc(panels[0].Series, func(s plots.Series) bool { return s.Marks != nil }) {
+		o.Subtitle += "; dots: kept weights"
+	}
+	if slices.ContainsFunc(panels[0].Series, func(s plots.Series) bool { return s.Doubtful != nil }) {
+		o.Subtitle += "; dashed: log Z in doubt"
+	}
+	return plots.Curves(o, panels...)
 }
 
-// listPanels returns the panels of [Comparison.Curves].
-func (c *Comparison) listPanels() []plots.Panel {
-	var heldOut, others []plots.Panel
-	for _, column := range runlog.Columns() {
-		// The scale of a gradient is that of its loss, and a panel of it for each would bury the results.
-		if !column.Drawn(true) || column.Key == "grad_norm" && c.hasAny(func(r *Outcome) bool { return r.Loss != c.Runs[0].Loss }) {
-			continue
+// listPanels returns the panels of [Comparison.Curves]. Unlike losses have unlike scales, and are only drawn if there is nothing else.
+func (c *Comparison) listPanels() (panels []plots.Panel) {
+	for _, key := range []string{evaluate.NLLKey, "test_loss", summary.LossKey} {
+		if len(panels) > 0 && c.hasUnlikeLosses() {
+			break
 		}
-		if isHeldOut(column) {
-			heldOut = append(heldOut, c.drawColumn(column)...)
-		} else {
-			others = append(others, c.drawColumn(column)...)
+		columns := runlog.Columns()
+		if panel := c.drawColumn(columns[slices.IndexFunc(columns, func(c runlog.Column) bool { return c.Key == key })]); panel.Series != nil {
+			panels = append(panels, panel)
 		}
-	}
-	return append(heldOut, others...)
-}
-
-func isHeldOut(column runlog.Column) bool { return strings.HasPrefix(column.Title, "held-out") }
-
-// drawColumn returns the panel of a column, or for a loss one for each group of settings with the same loss.
-func (c *Comparison) drawColumn(column runlog.Column) (panels []plots.Panel) {
-	title := column.Measure(column.Title)
-	if column.By != "" {
-		title += ", lowest " + column.By
-	}
-	var losses []string // of the panels
-	for i, s := range c.Settings {
-		first := 0
-		if isHeldOut(column) { // That of the untrained model would flatten all differences.
-			first = 1
-		}
-		series := averageCurves(c.OutcomesOf(s), column.Key, first)
-		if len(series.X) == 0 {
-			continue
-		}
-		series.Name, series.Color = c.nameCurve(s), i+1
-		loss := ""
-		if strings.HasSuffix(column.Key, summary.LossKey) {
-			loss = s.Runs[0].Loss
-		}
-		if !slices.Contains(losses, loss) {
-			losses, panels = append(losses, loss), append(panels, plots.Panel{Title: title, Range: column.Range(), Smooth: true})
-		}
-		panel := &panels[slices.Index(losses, loss)]
-		panel.Series = append(panel.Series, series)
-	}
-	if len(panels) > maxLossPanels {
-		return nil
 	}
 	return panels
+}
+
+// drawColumn returns the panel of a column.
+func (c *Comparison) drawColumn(column runlog.Column) plots.Panel {
+	panel := plots.Panel{Title: column.Measure(column.Title), Smooth: true}
+	first := 1 // The held-out figures of the untrained model would flatten all differences.
+	if column.Key == summary.LossKey {
+		first = 0
+	}
+	final := summary.Validation + summary.NLLKey
+	if !c.hasAny(func(r *Outcome) bool { return r.ValidationRows > 0 }) {
+		final = summary.NLLKey
+	}
+	for i, s := range c.Settings {
+		series := averageCurves(c.OutcomesOf(s), column.Key, first)
+		for _, r := range s.Runs {
+			if column.Key == evaluate.NLLKey && r.Has(final) {
+				series.Marks = append(series.Marks, [2]float64{float64(*cmp.Or(r.Kept, &r.Steps)), r.Figures[final]})
+			}
+		}
+		if series.Name, series.Color = c.nameCurve(s), i+1; len(series.X)+len(series.Marks) > 0 {
+			panel.Series = append(panel.Series, series)
+		}
+	}
+	if m := c.Mixture; m != nil && column.Key == evaluate.NLLKey {
+		if m.Counts[final] > 0 {
+			panel.Levels = []plots.Level{{Name: m.Name, Y: m.Figures[final]}}
+		} else {
+			panel.Levels = []plots.Level{{Name: m.Name + ", on the test rows", Y: m.Figures[summary.NLLKey]}}
+		}
+	}
+	return panel
 }
 
 // nameCurve returns the name of a setting, with that of its first run if another has the same.
@@ -101,12 +102,16 @@ func (c *Comparison) nameCurve(s *summary.Setting) string {
 }
 
 // averageCurves returns the mean of a column at each step from first on, over the runs that have it there, with its standard error if
-// there are several.
+// there are several. The held-out NLL includes those of short checks, which are too uncertain for a result but choose the weights.
 func averageCurves(runs []*Outcome, key string, first int) (mean plots.Series) {
-	values := map[int][]float64{}
+	values, doubted := map[int][]float64{}, map[int]bool{}
 	for _, r := range runs {
 		for _, rec := range r.Records {
-			if v, has := readLowest(rec, key); has && rec.Step >= first {
+			v, has := rec.Number(key)
+			if nll, isInDoubt := rec.Number(evaluate.NLLInDoubtKey); isInDoubt && key == evaluate.NLLKey && rec.Step >= first {
+				v, has, doubted[rec.Step] = nll, true, true
+			}
+			if has && rec.Step >= first {
 				values[rec.Step] = append(values[rec.Step], v)
 			}
 		}
@@ -114,6 +119,9 @@ func averageCurves(runs []*Outcome, key string, first int) (mean plots.Series) {
 	for _, step := range slices.Sorted(maps.Keys(values)) {
 		at := values[step]
 		mean.X, mean.Y = append(mean.X, float64(step)), append(mean.Y, stat.Mean(at, nil))
+		if len(doubted) > 0 {
+			mean.Doubtful = append(mean.Doubtful, doubted[step])
+		}
 		if stdErr := 0.0; len(runs) > 1 {
 			if len(at) > 1 {
 				stdErr = stat.StdErr(stat.StdDev(at, nil), float64(len(at)))
@@ -122,18 +130,6 @@ func averageCurves(runs []*Outcome, key string, first int) (mean plots.Series) {
 		}
 	}
 	return mean
-}
-
-// readLowest returns the number of a column, or the lowest of its list. The held-out NLL includes those of short checks, which are too
-// uncertain for a result but choose the weights.
-func readLowest(rec runlog.Record, key string) (float64, bool) {
-	if list, has := rec.List(key); has && len(list) > 0 {
-		return slices.Min(list), true
-	}
-	if nll, has := rec.Number(evaluate.NLLInDoubtKey); has && key == evaluate.NLLKey {
-		return nll, true
-	}
-	return rec.Number(key)
 }
 
 // CompareCurves returns [Comparison.Curves] for the runs in some folders.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 )
 
 // This file chooses the keys by which the settings of a comparison are named.
@@ -55,6 +56,27 @@ func mergeCopies(runs []*Outcome, differences []experiment.Difference) []experim
 	return slices.DeleteFunc(differences, func(d experiment.Difference) bool { return countDistinct(d.Values) == 1 })
 }
 
+// dropNetworkFiles leaves out the files of the networks and their terms if all networks have names, which then stand for them.
+func dropNetworkFiles(runs []*Outcome, differences []experiment.Difference) []experiment.Difference {
+	if slices.ContainsFunc(runs, func(r *Outcome) bool { return r.Config.Network == "" }) {
+		return differences
+	}
+	return slices.DeleteFunc(differences, func(d experiment.Difference) bool {
+		return slices.Contains([]string{"model.path", "model.params"}, d.Key) || d.Key == "loss.terms" && differOnlyInFiles(d.Values)
+	})
+}
+
+var keptHash = lazyregexp.New(`-[0-9a-f]{8,}\.`)
+
+// differOnlyInFiles reports whether some values are equal but for the hashes in the names of kept files.
+func differOnlyInFiles(values []string) bool {
+	values = slices.Clone(values)
+	for i, v := range values {
+		values[i] = keptHash.ReplaceAllString(v, ".")
+	}
+	return countDistinct(values) == 1
+}
+
 func haveSameFiles(a, b *Outcome) bool {
 	switch {
 	case a.Data != "" && a.Data == b.Data:
@@ -80,7 +102,7 @@ func chooseNamingKeys(runs []*Outcome, differences []experiment.Difference) (key
 		return slices.ContainsFunc(runs, func(r *Outcome) bool { return slices.Contains(r.Stated, d.Key) })
 	}
 	precedence := func(d experiment.Difference) int {
-		return slices.Index([]bool{d.Key == "loss.kind", d.Key == "model.kind", strings.HasSuffix(d.Key, ".kind"), d.Key == "data.path", isStated(d),
+		return slices.Index([]bool{d.Key == "network", d.Key == "loss.kind", d.Key == "model.kind", strings.HasSuffix(d.Key, ".kind"), d.Key == "data.path", isStated(d),
 			d.Key == "train.steps", d.Key == "train.score_prior", !slices.Contains(d.Values, ""), true}, true)
 	}
 	slices.SortStableFunc(candidates, func(a, b experiment.Difference) int { return cmp.Compare(precedence(a), precedence(b)) })

@@ -43,10 +43,8 @@ func TestCurvesAreOfSettings(t *testing.T) {
 	want := []string{
 		"held-out NLL (nats), 2 curves: loss.kind=parallel_tempering_cd 2.0 ± 1.0 in colour 1",
 		"held-out NLL (nats), 2 curves: loss.kind=score_matching 2.0 ± 1.0 in colour 2",
-		"loss, 1 curves: loss.kind=parallel_tempering_cd 1.0 ± 0.0 in colour 1",
-		"loss, 1 curves: loss.kind=score_matching 1.0 ± 0.0 in colour 2",
 	}
-	if !slices.Equal(got, want) {
+	if !slices.Equal(got, want) || !c.listPanels()[0].Series[0].Doubtful[0] {
 		t.Errorf("got %q", got)
 	}
 }

@@ -216,6 +216,7 @@ func (f folder) conclude(ctx context.Context, p *model.Model, info runlog.RunInf
 			}
 		}
 	}
+	ev.Method = evaluate.DescribeMethod(p, ev)
 	// If a figure cannot be drawn, the evaluation gets a note.
 	if err := report.Write(ctx, f.dir, info, p, l, ev); err != nil {
 		return err

@@ -98,6 +98,7 @@ func storedRead(dir string) (*evaluate.Evaluation, error) {
 		findUnits(dir, ev)
 	}
 	evaluate.RestoreUnits(ev)
+	evaluate.AddGain(ev)
 	return ev, nil
 }
 

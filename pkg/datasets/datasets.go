@@ -145,6 +145,18 @@ func (d *Dataset) RowNumber(i int) int {
 	return d.positions[i] + 1
 }
 
+// Positions returns the indices of the rows in their file, from 0. It is an error if reading has left out rows whose places are not known.
+func (d *Dataset) Positions() ([]int, error) {
+	if i := slices.IndexFunc(d.Notes, aboutLostRows.MatchString); i >= 0 {
+		return nil, fmt.Errorf("%s: %s, so the indices of the others are not known: remove these rows from the data", d.Name, d.Notes[i])
+	}
+	positions := make([]int, d.N())
+	for i := range positions {
+		positions[i] = d.RowNumber(i) - 1
+	}
+	return positions, nil
+}
+
 // Bytes is the memory that the rows take in this process. The numbers in mapped files do not count, see [Dataset.Mapped].
 func (d *Dataset) Bytes() int {
 	if d.source == nil {

@@ -69,6 +69,9 @@ func commentsNote(lines int) []string {
 // aboutLines matches the notes that name or count lines, rows and sequences which a file has lost.
 var aboutLines = lazyregexp.New(`\blines? \d|\brows? of \d+ left out|^comments are left out|^sequences .* left out`)
 
+// aboutLostRows matches the notes on rows that reading has left out.
+var aboutLostRows = lazyregexp.New(`\brows? of \d+ left out|sequences .* left out|up other rows: left out`)
+
 // notesOnLines returns such notes of a file of held-out rows, with its name. Those about columns would repeat the training file's.
 func (t *table) notesOnLines() (notes []string) {
 	for _, note := range t.notes {

@@ -76,8 +76,17 @@ func (s Series) on(c draw.Canvas, p *plot.Plot) []vg.Point {
 // curve draws a series, reduced to visible points and clipped at the axes' edges.
 func curve(s Series, color color.NRGBA, width vg.Length) drawing {
 	return func(c draw.Canvas, p *plot.Plot) {
-		line := thin(s.on(c, p), 0.5)
 		ls := draw.LineStyle{Color: color, Width: width}
+		if line := s.on(c, p); len(line) == 0 || s.Doubtful != nil && len(line) > 1 {
+			for i := 1; i < len(line); i++ {
+				if ls.Dashes = nil; s.Doubtful[i-1] || s.Doubtful[i] {
+					ls.Dashes = dashes
+				}
+				c.StrokeLines(ls, c.ClipLinesXY(line[i-1:i+1])...)
+			}
+			return
+		}
+		line := thin(s.on(c, p), 0.5)
 		if len(line) == 1 {
 			c.DrawGlyph(draw.GlyphStyle{Color: color, Radius: 2, Shape: draw.CircleGlyph{}}, line[0])
 			return

@@ -22,6 +22,10 @@ type Series struct {
 	Errors []float64
 	// Color is the number of its colour from 1, so that it has the same in all panels; 0 takes its place in the panel.
 	Color int
+	// Doubtful marks the points whose values are not reliable, or is nil. The line to and from such a point is dashed.
+	Doubtful []bool
+	// Marks are points that get a dot, such as the step whose weights were kept. With them X may be empty.
+	Marks [][2]float64
 }
 
 // Level is a dashed horizontal line, such as the entropy of the data distribution below a loss.
@@ -65,7 +69,9 @@ func Curves(o CurvesOptions, panels ...Panel) (*Figure, error) {
 			continue
 		}
 		for _, s := range p.Series {
-			lo, hi = min(lo, s.X[0]), max(hi, s.X[len(s.X)-1])
+			for _, x := range s.list(0, s.X) {
+				lo, hi = min(lo, x), max(hi, x)
+			}
 		}
 	}
 	if err := errors.Join(errs...); err != nil {
@@ -153,8 +159,8 @@ func stackedCurves(o CurvesOptions, l layout, panels []Panel, lo, hi float64) pa
 			}
 			for k, s := range p.Series {
 				col := p.color(th, k)
-				isNoisy := p.Smooth && len(s.X) > 100
-				if s.Errors != nil {
+				isNoisy := p.Smooth && len(s.X) > 100 && s.Doubtful == nil
+				if len(s.X) > 0 && s.Errors != nil {
 					if isNoisy {
 						s = smoothWithErrors(s, o.LogX)
 					}
@@ -164,6 +170,7 @@ func stackedCurves(o CurvesOptions, l layout, panels []Panel, lo, hi float64) pa
 				} else {
 					axes.Add(curve(s, col, 1.4))
 				}
+				axes.Add(marks(p.Series[k], col))
 			}
 			x := c.Min.X + left
 			if p.axisName(panelHeight) == "" {
@@ -197,6 +204,27 @@ func stackedCurves(o CurvesOptions, l layout, panels []Panel, lo, hi float64) pa
 		}
 	}
 	return f
+}
+
+// list returns some values followed by those of the marks on an axis, which is 0 for x and 1 for y.
+func (s Series) list(axis int, values []float64) []float64 {
+	values = slices.Clip(values)
+	for _, mark := range s.Marks {
+		values = append(values, mark[axis])
+	}
+	return values
+}
+
+// marks draws those of a series.
+func marks(s Series, color color.NRGBA) drawing {
+	return func(c draw.Canvas, p *plot.Plot) {
+		xs, ys := p.Transforms(&c)
+		for _, mark := range s.Marks {
+			if y := ys(mark[1]); c.ContainsY(y) {
+				c.DrawGlyphNoClip(draw.GlyphStyle{Color: color, Radius: 3.5, Shape: draw.CircleGlyph{}}, vg.Point{X: xs(mark[0]), Y: y})
+			}
+		}
+	}
 }
 
 // smoothWithErrors returns the running means of a curve and of the widths of its band.
@@ -234,13 +262,17 @@ func (p Panel) check(logX bool) error {
 		errs = append(errs, errors.New("no series"))
 	}
 	for _, s := range p.Series {
-		if len(s.X) == 0 || len(s.X) != len(s.Y) {
+		if len(s.X)+len(s.Marks) == 0 || len(s.X) != len(s.Y) {
 			errs = append(errs, fmt.Errorf("series %q: %d x and %d y, want as many of both, at least one", s.Name, len(s.X), len(s.Y)))
 			continue
 		}
 		if s.Errors != nil && (len(s.Errors) != len(s.X) || slices.ContainsFunc(s.Errors, func(e float64) bool { return !(e >= 0) || math.IsInf(e, 1) })) {
 			errs = append(errs, fmt.Errorf("series %q: %d errors for %d x, want as many, finite and at least 0", s.Name, len(s.Errors), len(s.X)))
 		}
+		if s.Doubtful != nil && len(s.Doubtful) != len(s.X) {
+			errs = append(errs, fmt.Errorf("series %q: %d doubts for %d x, want as many", s.Name, len(s.Doubtful), len(s.X)))
+		}
+		errs = append(errs, checkFinite("marks", s.list(0, s.list(1, nil))))
 		for i := range s.X {
 			switch x, y := s.X[i], s.Y[i]; {
 			case math.IsNaN(x) || math.IsInf(x, 0) || i > 0 && !(x > s.X[i-1]) || logX && x <= 0:
@@ -277,7 +309,7 @@ func above(logarithmic bool) string {
 func (p Panel) yRange(axes *plot.Plot) (outside int) {
 	var all []float64
 	for _, s := range p.Series {
-		all = append(all, s.Y...)
+		all = append(all, s.list(1, s.Y)...)
 	}
 	slices.Sort(all)
 	forward, back := func(x float64) float64 { return x }, func(x float64) float64 { return x }

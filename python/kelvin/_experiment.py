@@ -23,6 +23,7 @@ from . import (
     _inputs,
     _loaders,
     _models,
+    _networks,
     _program,
     _row_weights,
     _terms,
@@ -61,6 +62,7 @@ def prepare(
     context: Any = None,
     weights: Any = None,
     name: str,
+    network_name: str = "",
     resumed: str | None = None,
     own_loop: bool = False,
 ) -> Iterator[Experiment]:
@@ -68,8 +70,13 @@ def prepare(
     continues, whose schema is kept. own_loop says that the user's library computes the gradients for the weights."""
     if resumed and (disagreement := _comparison.recorded(resumed)):
         _findings.refuse("wrong_energy", f"resume: {resumed} {disagreement}; train anew with another out", sections)
+    for keyword, value in sections.items():
+        if getattr(value, "ndim", 0) > 0 and keyword != "accept":
+            raise TypeError(f"{keyword}: an array, and no argument has this name: give test rows as a file in read={{'test_path': ...}}")
     sections = dict(sections)
     model, sections["model"] = _network_and_keys(model, network)
+    if _networks.takes_seed(model):
+        model = model(operator.index(sections.get("seed", 0)))
     built_in = model is None
     if "bounds" in sections["model"]:
         sections["model"]["bounds"] = _bound_entries(sections["model"]["bounds"])
@@ -99,7 +106,7 @@ def prepare(
         earlier = None if earlier_run is None else stack.enter_context(_weights.in_use(earlier_run, named=True))
         if "loss" in sections:
             sections["loss"] = _with_teacher_in_use(sections["loss"], stack)
-        experiment = {"name": name, **_findings.for_program(sections)}
+        experiment = {"name": name, **({"network": network_name} if network_name else {}), **_findings.for_program(sections)}
         read, own, origin = dict(read or {}), None, None if earlier is None else _warm_start.Origin.read(earlier, earlier_run)
         schema: _frames.Schema = {}
         contexts = None

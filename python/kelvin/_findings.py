@@ -36,6 +36,7 @@ CODES = {
     "not_mixed": Kind("judged", "samples or answers of chains that may not have mixed"),
     "log_z": Kind("judged", "an unreliable log Z"),
     "poor_fit": Kind("judged", "a model that fits its data poorly"),
+    "mixture_unbeaten": Kind("judged", "a comparison in which no setting beats the mixture"),
     "recorded_difference": Kind("judged", "a run whose verdict says that it differs from your function"),
     "unchecked_evaluation": Kind("judged", "an evaluation whose weights the program could not confirm"),
     "no_score": Kind("corrected", "mutants that get NaN"),

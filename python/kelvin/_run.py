@@ -190,6 +190,26 @@ class Run:
         return found
 
     @property
+    def split(self) -> dict[str, np.ndarray]:
+        """The indices of the rows by their set: "train", "validation" and "test". With data.test_path, "test" has those in that file."""
+        with _folders.Temporary() as folder:
+            out = os.path.join(folder, "split.npz")
+            _program.run("data", "split", "--run", self.folder, "--out", out)
+            return dict(_data.load_arrays(out))
+
+    @property
+    def mixture(self) -> Mixture:
+        """The Student mixture of the training rows, with which a plain energy or a flow of real numbers is compared."""
+        return Mixture(self)
+
+    @property
+    def method(self) -> str:
+        """A paragraph that states the training with its numbers, for a paper. The report has it too."""
+        if not (text := self.evaluation.get("method")):
+            raise ValueError(f"{self.folder}: an earlier version has evaluated it, without the method: call evaluate(save=True)")
+        return str(text)
+
+    @property
     def weights(self) -> dict[str, np.ndarray]:
         """The trained parameters by their names: those that `energy` and `sample` use, also after a training was interrupted."""
         return _weights.read(self.folder)
@@ -250,6 +270,7 @@ class Run:
         context: Any = None,
         seed: int | None = None,
         label: int | str | None = None,
+        guidance: float | None = None,
         given: _questions.Given | None = None,
         times: Sequence[Any] = (),
         scans: int | None = None,
@@ -265,7 +286,8 @@ class Run:
 
         context: for a conditional model, contexts [m, ...] or a data frame, which give ConditionalSamples [m, n, ...]; or a single context,
         as an array or a dict of columns, which gives [n, ...]. Only seed and scans go with it, see `predict`.
-        label: draw only rows of this class. given: known values by the names of their columns, or by their positions from 0 on.
+        label: draw only rows of this class. guidance: the power of p(label | x), or for a field the scale of classifier-free guidance.
+        given: known values by the names of their columns, or by their positions from 0 on.
         Residues of sequences are named as in the reference: {"E105": "W"}. For a table, (low, high) is a range that includes its ends, of which one may be None.
         times: further runs or model files whose densities multiply this one, each alone or as (model, weight). With any of these, log_z of
         the result is the log likelihood of what is given, or the integral of the product; it is None unless every log Z is known.
@@ -290,7 +312,17 @@ class Run:
         rungs: the rungs of the ladder, unless they are noise levels. tempering: {"chains": 8} sets the number of ladders.
         """
         if context is not None:
-            if label is not None or given or times or raw or quick or sampler or tempering or replicas not in (None, 1):
+            if (
+                label is not None
+                or guidance is not None
+                or given
+                or times
+                or raw
+                or quick
+                or sampler
+                or tempering
+                or replicas not in (None, 1)
+            ):
                 raise ValueError("context: works only with seed and scans: leave the other options out")
             return _conditional.sample(self, n, context, seed, scans)
         if (given or times) and (raw or quick):
@@ -314,6 +346,8 @@ class Run:
         }
         fields: dict[str, Any] = {"samples": operator.index(n), "seed": secrets.randbits(63) if seed is None else operator.index(seed)}
         fields |= {name: value for name, value in optional.items() if value}
+        if guidance is not None:
+            fields["guidance"] = float(guidance)
         is_separate = quick or (sampler or {}).get("kind") in ("gradient_descent", "nesterov")
         is_separate = is_separate or fields.get("starts") not in (None, "reference", "subfamilies")
         if replicas is None or replicas == 1 and (given or times or label is not None or is_separate or not self._has_ladder()):
@@ -538,6 +572,12 @@ class Run:
             return f"Run({self.folder!r}, not evaluated)"
         if (nll := found.get("nll")) is not None:
             figures = f", {nll:.3f} nats per row" + (" (in doubt)" if found.get("nll_doubt") else "")
+        if (blend := found.get("blend", {})).get("in_use"):
+            figures += f", a blend of {blend['beta']:.2f} network and {1 - blend['beta']:.2f} mixture"
+        elif found.get("base"):
+            figures += ", a mixture " + ("whose network was discarded" if found.get("kept_step") == 0 else "that the network corrects")
+        if (gain := found.get("gain")) is not None:
+            figures += f", {gain:+.3f} over the mixture"
         if found.get("poor_fit"):
             figures += ", poor fit"
         return f"Run({self.folder!r}{figures})"
@@ -547,6 +587,24 @@ class Run:
         found = self._stored_evaluation() if os.path.exists(self._path("evaluation.json")) else {}
         found, outdated = self._checked_evaluation() if found.get("poor_fit") else ({}, "")
         return "" if outdated else str(found.get("fit", ""))
+
+
+class Mixture:
+    """The mixture of a run as a model of its own. It is normalised, and a row with NaN gets NaN."""
+
+    def __init__(self, run: Run):
+        self._run = run
+
+    def log_prob(self, x: Any) -> np.ndarray:
+        """log p(x) of rows x [n, ...] or of a data frame, in nats and in the units of the data."""
+        return -self.energy(x)
+
+    def energy(self, x: Any) -> np.ndarray:
+        """-log p(x), [n]."""
+        return np.asarray(self._run._score(x, mixture=True)[0]["energy"])
+
+    def __repr__(self) -> str:
+        return f"Mixture(of {self._run.folder!r})"
 
 
 def _list_keys(**sections: _Section) -> list[str]:

@@ -20,6 +20,7 @@ SMALL = {
     "evaluate": {"samples": 64, "scans": 20, "measure": 20, "figures": False},
     "steps": 10,
 }
+SHORT = {"samples": 64, "figures": False}
 
 
 def test_sweep_takes_the_arguments_of_train():
@@ -86,3 +87,68 @@ def test_figures_are_in_the_units_of_the_data():
     assert table["sliced_w2"][1] / table["sliced_w2"][0] == pytest.approx(1024, rel=1e-3)
     assert table["nll"].diff()[1] == pytest.approx(2 * np.log(1024), abs=1e-3)
     assert table["rank"].isna().all() and "other rows" in table.attrs["notes"][0]
+    assert sorted(table["nll"]) == [small.evaluation["nll"], large.evaluation["nll"]]
+
+
+def test_a_run_has_what_a_paper_needs():
+    rows, weights = 10 * X, np.r_[0.0, np.ones(len(X) - 1)]
+    quick = {"steps": 10, "backend": "go", "evaluate": SHORT, "weights": weights}
+    energy = kelvin.train(rows, model={"kind": "mlp", "hidden": [8]}, loss={"kind": "denoising_score_matching"}, **quick)
+    flow = kelvin.train(rows, model={"kind": "field_mlp", "hidden": [8]}, loss={"kind": "flow_matching"}, **quick)
+    for run in energy, flow:
+        split, found = run.split, run.evaluation
+        assert sorted(np.concatenate(list(split.values()))) == list(range(1, len(X)))
+        assert -run.log_prob(rows[split["test"]]).mean() == pytest.approx(found["nll"], abs=0.01)
+        assert -run.mixture.log_prob(rows[split["test"]]).mean() == pytest.approx(found["mixture_nll"], abs=1e-3)
+        assert found["gain"] == pytest.approx(found["mixture_nll"] - found["nll"], abs=1e-3)
+        assert f"trained on {len(split['train'])} rows" in run.method and "Student mixture" in run.method
+        assert "What was the method?" in pathlib.Path(run.folder, "report.html").read_text()
+    assert f"σ = {energy.evaluation['loss_sigma']:.3g} in whitened" in energy.method
+
+
+def test_a_split_without_known_indices_is_refused():
+    rows = X.copy()
+    rows[5, 0] = np.nan
+    run = kelvin.train(pandas.DataFrame(rows, columns=["a", "b"]), read={"missing": "drop"}, **SMALL)
+    with pytest.raises(kelvin.KelvinError, match="indices of the others are not known"):
+        run.split
+
+
+def test_a_mixture_in_disguise_says_so():
+    jnp = pytest.importorskip("jax.numpy")
+    rng = np.random.default_rng(0)
+    rows, network = (
+        rng.standard_t(3, size=(1500, 1)) * rng.normal(size=(1500, 40)),
+        (lambda p, x: jnp.tanh(x @ p).sum(1), rng.normal(size=(40, 8)).astype("f")),
+    )
+    with pytest.warns(kelvin.KelvinWarning, match="network adds next to nothing"):
+        run = kelvin.train(rows, network, steps=1, backend="go", evaluate=SHORT)
+    assert f"a blend of {run.evaluation['blend']['beta']:.2f} network" in repr(run)
+
+
+def test_a_sweep_compares_networks():
+    jnp = pytest.importorskip("jax.numpy")
+
+    def energy(seed):
+        return (lambda p, x: jnp.tanh(x @ p).sum(1)), np.random.default_rng(seed).normal(size=(2, 4)).astype("f")
+
+    networks = {
+        "own": {"network": energy, "loss": {"kind": "denoising_score_matching"}},
+        "flow": {"model": {"kind": "field_mlp", "hidden": [8]}, "loss": {"kind": "flow_matching"}},
+    }
+    options = {"settings": {"network": networks, "seed": [1, 2]}, "steps": 3, "backend": "go", "evaluate": SHORT}
+    with pytest.warns(kelvin.KelvinWarning, match="no setting beats the mixture"):
+        table = kelvin.sweep(X**3, out="networks", **options)
+    assert sorted(table["network"]) == ["flow", "own"] and table["seeds"].tolist() == [2, 2] and "loss" not in table
+    assert table["mixture_nll"].tolist() == [table.attrs["mixture"]["nll"]] * 2
+    assert table["gain"].tolist() == pytest.approx((table["mixture_nll"] - table["nll"]).tolist(), abs=1e-3)
+    again = kelvin.compare("networks")
+    assert again["runs"].tolist() == table["runs"].tolist() and not any("first weights" in note for note in again.attrs["notes"])
+    assert len({path.read_bytes() for path in pathlib.Path("networks").glob("0*/model-*.safetensors")}) == 2
+    _program.run("config", "validate", "networks/best.yaml")
+    pandas.testing.assert_frame_equal(kelvin.sweep(X**3, out="networks", resume=True, **options), table)
+
+
+def test_an_array_under_an_unknown_keyword_is_named():
+    with pytest.raises(TypeError, match="test: an array"):
+        kelvin.train(X, test=X)

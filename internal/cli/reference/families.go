@@ -192,7 +192,7 @@ func sectionEntries() (out []entry, err error) {
 				last.options = append(last.options, option{key, k.Doc, k.Default})
 			}
 		case slices.Contains(ownPages, section):
-		case slices.Contains([]string{"name", "seed", "accept"}, section):
+		case slices.Contains([]string{"name", "seed", "accept", "network"}, section):
 			out[0].options = append(out[0].options, option{section, k.Doc, k.Default})
 		default:
 			out = append(out, entry{name: section, doc: sentence(k.Doc), example: sectionExamples[section]})

@@ -54,6 +54,9 @@ func (r Reporter) writeReport(dir string, figures []plots.ReportFigure, sections
 	if around := r.Noise.DescribeAround(); around != "" {
 		d.Answers = append(d.Answers, plots.Row{Key: "What was added around the network?", Value: "noise levels", Note: around})
 	}
+	if ev.Method != "" {
+		d.Answers = append(d.Answers, plots.Row{Key: "What was the method?", Note: ev.Method})
+	}
 	for _, metric := range ev.Rows() {
 		if metric.Head {
 			d.Numbers = append(d.Numbers, plots.Number{Label: metric.Title, Value: metric.Value, Note: metric.Remark})

@@ -61,6 +61,9 @@ func Write(ctx context.Context, dir string, info runlog.RunInfo, m *model.Model,
 	return r.writeReport(dir, figures, sections, info, ev)
 }
 
+// maxReportedSliceDim is the largest dimension in which a slice says enough about the energy to be drawn unasked.
+const maxReportedSliceDim = 8
+
 // planFigures lays out a run's figures. Its animation has only a title so far.
 func (r Reporter) planFigures(dir string, t engine.Learner, ev *evaluate.Evaluation) (figures []plots.ReportFigure) {
 	r = New(r.WithKeptStep(ev.Kept))
@@ -73,7 +76,7 @@ func (r Reporter) planFigures(dir string, t engine.Learner, ev *evaluate.Evaluat
 		}
 		figures = append(figures, plots.ReportFigure{Figure: fig, Title: file, Caption: caption, Wide: wide})
 	}
-	if r.recipe().hasLandscape() {
+	if r.recipe().hasLandscape() && r.Data.Dim <= maxReportedSliceDim {
 		caption := "The model's density, with the training data."
 		if r.recipe().hasPointMasses() {
 			caption = "The model's energy, with the training data."

@@ -32,6 +32,9 @@ type ScoreRequest struct {
 	// OfSamples asks only for the energies that a file of samples has, of points that the default model of tables has drawn.
 	OfSamples bool
 
+	// OfMixture asks the Student mixture with which the run is compared, in place of its model.
+	OfMixture bool
+
 	// Contexts are those of a conditional model: one for each point, or one for all. Effort is that of their log Z.
 	Contexts *datasets.Dataset
 	Effort   Effort
@@ -57,6 +60,9 @@ func (s *Scores) Incomplete(i int) bool { return s.Missing != nil && s.Missing[i
 // Score returns the energies of points, and what else the request asks for. A row with missing values gets the energy of its known cells,
 // −log ∫ exp(−E) over the others, and so the marginal log-probability.
 func (m *Model) Score(ctx context.Context, points *datasets.Dataset, r ScoreRequest) (s *Scores, err error) {
+	if r.OfMixture {
+		return m.scoreByMixture(points, r)
+	}
 	if err := m.checkScore(r); err != nil {
 		return nil, err
 	}

@@ -45,12 +45,19 @@ func namesFile(cfg *experiment.Config, key string) bool {
 // adoptInputs refuses other inputs than those of the runs in the folder. If the network was only exported again, the other trials get the
 // files of these runs, so that all begin with the same weights.
 func (p *Plan) adoptInputs(ctx context.Context) (err error) {
-	if p.given != "" {
-		given, err := p.reader.Load(p.given, nil)
+	for _, e := range p.given {
+		if e.Given == "" {
+			continue
+		}
+		kept, err := p.reader.Load(e.File, nil)
 		if err != nil {
 			return err
 		}
-		if how, err := runs.CompareNetworks(ctx, p.base, given); err != nil {
+		given, err := p.reader.Load(e.Given, nil)
+		if err != nil {
+			return err
+		}
+		if how, err := runs.CompareNetworks(ctx, kept, given); err != nil {
 			return err
 		} else if how != "" {
 			return fmt.Errorf("the network is not that of the sweep in %s: %s; give the one that it began with, or another folder as --out", p.dir, how)
@@ -101,7 +108,7 @@ func (p *Plan) checkInputs(ctx context.Context) (map[string]*experiment.Config, 
 }
 
 // nameExports returns a text that is equal for experiments that name the same files for their model and their loss.
-func nameExports(cfg *experiment.Config) string { return fmt.Sprint(cfg.ModelFiles()) }
+func nameExports(cfg *experiment.Config) string { return fmt.Sprint(cfg.Dir, cfg.ModelFiles()) }
 
 // withKeptExports returns the experiment of a trial with the files from Python that the sweep began with.
 func (p *Plan) withKeptExports(cfg *experiment.Config) *experiment.Config {

@@ -27,9 +27,9 @@ type Plan struct {
 	dir     string
 	index   trialIndex
 	models  buildable
-	given   string // see [PlanOptions.Given]
-	trained bool   // this process has begun a training
-	holes   bool   // invalid combinations were left out
+	given   []Export // see [PlanOptions.Exports]
+	trained bool     // this process has begun a training
+	holes   bool     // invalid combinations were left out
 
 	exports map[string]*experiment.Config // see [Plan.checkInputs]
 
@@ -72,8 +72,8 @@ type PlanOptions struct {
 	DataDir string
 	// Reader reads the experiment with the settings of a run; nil for [recipes.ForReplicas].
 	Reader Reader
-	// Given is the file of a later export of the experiment, whose network [Plan.Open] compares with the sweep's; "" for none.
-	Given string
+	// Exports are the experiments of a sweep from Python. [Plan.Open] compares their networks with those that are given now.
+	Exports []Export
 }
 
 // Reader reads the file of an experiment, with settings in the form of --set.
@@ -83,10 +83,11 @@ type Reader interface {
 
 // New reads the settings of a sweep, see [parseSetting], and checks the experiments of all trainings.
 func New(file string, sets []string, o PlanOptions) (*Plan, error) {
-	p := &Plan{File: file, reader: o.Reader, models: buildable{}, given: o.Given}
+	p := &Plan{File: file, reader: o.Reader, models: buildable{}, given: o.Exports}
 	if p.reader == nil {
 		p.reader = recipes.ForReplicas{DataDir: o.DataDir}
 	}
+	p.reader = exportsReader{p.reader, o.Exports}
 	settings, err := parseSettings(sets)
 	if err != nil {
 		return nil, err
@@ -162,7 +163,11 @@ func (p *Plan) check(combinations [][]string, skip bool) error {
 			invalid++
 			text := err.Error()
 			if !strings.Contains(text, "--set ") { // the fault is in a key of the file but is caused by a setting
-				text = fmt.Sprintf("with --set %s: %s", strings.Join(set, " --set "), text)
+				with := "--set " + strings.Join(set, " --set ")
+				if p.given != nil {
+					with = strings.Join(set, ", ")
+				}
+				text = fmt.Sprintf("with %s: %s", with, text)
 			}
 			if !slices.Contains(faults, text) {
 				faults = append(faults, text)
@@ -183,7 +188,11 @@ func (p *Plan) check(combinations [][]string, skip bool) error {
 	}
 	switch {
 	case invalid > 0 && (!skip || len(p.Trials) == 0):
-		return fmt.Errorf("no valid experiment: %d of %d runs; none has begun (--skip-invalid leaves these out):\n%s", invalid, len(combinations), strings.Join(faults, "\n"))
+		way := "--skip-invalid leaves these out"
+		if len(p.Trials) == 0 || p.given != nil { // Python has no such option.
+			way = "correct or remove these values"
+		}
+		return fmt.Errorf("no valid experiment: %d of %d runs; none has begun (%s):\n%s", invalid, len(combinations), way, strings.Join(faults, "\n"))
 	case invalid > 0:
 		p.holes = true
 		p.Notes = append(p.Notes, fmt.Sprintf("left out as no valid experiment: %d of %d combinations: %s", invalid, len(combinations), strings.Join(faults, "; ")))
@@ -203,7 +212,7 @@ type buildable map[string]int
 
 // steps builds an experiment and counts its training steps.
 func (b buildable) steps(cfg *experiment.Config) (int, error) {
-	key := ""
+	key := cfg.Dir + "\n"
 	for _, section := range []string{"data", "model", "loss", "sampler", "tempering"} {
 		text, err := experiment.Section(cfg, section)
 		if err != nil {

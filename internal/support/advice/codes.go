@@ -90,6 +90,7 @@ var Codes = []Kind{
 	{Code: "still_improving", Subject: Model, Result: Poorer, Meaning: "a training that ended while it still improved"},
 	{Code: "subfamily_shares", Subject: Model, Result: Poorer, Meaning: "subfamilies with other shares than in the data"},
 	{Code: "discarded", Subject: Model, Result: Corrected, Meaning: "a network that no step has improved"},
+	{Code: "idle_network", Subject: Model, Result: Poorer, Meaning: "a network that adds next to nothing to its mixture"},
 	{Code: "strong_base", Subject: Model, Result: Right, Meaning: "a base on which a discarded network is usual"},
 	{Code: "baseline_leads", Subject: Model, Result: Poorer, Meaning: "a lead of a baseline, also an uncertain one"},
 	{Code: "blend_leads", Subject: Model, Result: Poorer, Meaning: "a blend that is better than the network"},

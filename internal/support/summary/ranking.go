@@ -71,7 +71,7 @@ func (s *Setting) Format(f Figure) string {
 	case n == 0:
 		return "–"
 	case len(s.Runs) == 1:
-		return s.Runs[0].FormatFigure(f)
+		return f.format(s.Figures[f.Key], s.RowErrors[f.Key])
 	case n < len(s.Runs):
 		return fmt.Sprintf("%s (%d of %d)", f.format(s.Figures[f.Key], s.Errors[f.Key]), n, len(s.Runs))
 	}
@@ -104,6 +104,8 @@ type Ranking struct {
 	By       Figure
 	Settings []*Setting // the best first; those that are not ranked follow in their given order
 	Lead     *Lead      // nil unless two settings are ranked, each with several seeds that all have the figure
+	// Mixture has the likelihoods of the best mixture that was fitted to the rows of the ranked settings, and no runs; nil if there is none.
+	Mixture *Setting
 }
 
 // Lead is the advantage of the best setting over the second.
@@ -141,6 +143,7 @@ func Rank(settings []*Setting, by Figure) Ranking {
 		s.Rank = i + 1
 	}
 	r := Ranking{By: by, Settings: append(ranked, others...)}
+	r.setMixture()
 	if len(ranked) > 1 && ranked[1].MissingShare(by) == 0 {
 		r.Lead = measureLead(ranked[0], ranked[1], by)
 	}

@@ -49,6 +49,9 @@ type Result struct {
 	HasDensity     bool `json:"has_density,omitempty"`     // the model has a likelihood, even if it is not reliable
 	ValidationRows int  `json:"validation_rows,omitempty"` // on which the evaluation has measured; 0 for none
 
+	PoorFit bool `json:"poor_fit,omitempty"`  // a baseline is clearly better, or the samples are easily told from data
+	Kept    *int `json:"kept_step,omitempty"` // of the weights, if held-out rows have chosen them
+
 	Verdict string `json:"verdict,omitempty"` // on the chains, in a few words such as "mixes"
 	Unmixed bool   `json:"unmixed,omitempty"` // the samples are not the model's, so that their figures rank nothing
 	// Density is empty if likelihoods are those of the rows in all of space, and else names their noise or their subspace.
@@ -133,6 +136,9 @@ const (
 	MMDKey     = "mmd2"
 	LossKey    = "loss"
 	SecondsKey = "seconds"
+	// GainKey is the figure for the gain over the run's mixture, whose own NLL has MixtureKey. A blend has its β as BetaKey. These two are
+	// no [Figure], since they rank nothing.
+	GainKey, MixtureKey, BetaKey = "gain", "mixture_nll", "blend_beta"
 	// Validation precedes the key of a figure of the test rows in that of the same figure of the validation rows.
 	Validation = "validation_"
 )
