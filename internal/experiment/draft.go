@@ -85,9 +85,13 @@ func (d *Draft) Finish() *Config {
 	return d.Config
 }
 
-// TakeChanges gives an experiment the keys of after that differ from those of before, and the inputs and the recipe of after.
+// TakeChanges gives an experiment the keys and the numbers of the recipe of after that differ from those of before. It takes the inputs
+// and the rest of the recipe from after.
 func (c *Config) TakeChanges(before, after *Config) {
-	c.inputs, c.recipe, c.defaults = after.inputs, after.recipe, maps.Clone(c.defaults)
+	own, was, is := c.recipe, before.recipe, after.recipe
+	is.SecondPhase = pick(was.SecondPhase == is.SecondPhase, own.SecondPhase, is.SecondPhase)
+	is.UsualRate = pick(was.UsualRate == is.UsualRate, own.UsualRate, is.UsualRate)
+	c.inputs, c.recipe, c.defaults = after.inputs, is, maps.Clone(c.defaults)
 	for path := range keyFields() {
 		if before.TextOf(path) == after.TextOf(path) {
 			continue

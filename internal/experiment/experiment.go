@@ -34,6 +34,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
+	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 	"github.com/kelvin-ebm/kelvin/pkg/sections"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
@@ -123,7 +124,7 @@ func (c *Config) ReadFile(path string) ([]byte, error) {
 	}
 	name := c.path(path)
 	if info, err := os.Stat(name); err == nil && info.IsDir() && path == c.Loss.Coupling.Teacher {
-		name = filepath.Join(name, runWeights)
+		name = filepath.Join(name, runlog.ParamsFile)
 	}
 	content, err := readModel(name)
 	if err == nil && path == c.Train.Params {

@@ -77,9 +77,6 @@ func (c *Config) ModelElsewhere() bool {
 	return false
 }
 
-// runWeights is the file with the weights in a run's folder.
-const runWeights = "params.safetensors"
-
 // The keys of files outside the section model.
 const (
 	teacherKey  = "loss.coupling.teacher" // the weights for the coupling reflow

@@ -24,7 +24,7 @@ const (
 
 // ReadSeenRows returns the record beside a file of weights; nil unless that is a file of a run which has one.
 func ReadSeenRows(weights string) ([]byte, error) {
-	if name := filepath.Base(weights); name != runWeights && name != runlog.ModelFile {
+	if name := filepath.Base(weights); name != runlog.ParamsFile && name != runlog.ModelFile {
 		return nil, nil
 	}
 	record, err := os.ReadFile(filepath.Join(filepath.Dir(weights), SeenRowsFile))

@@ -191,7 +191,7 @@ func (d *draft) measureFor(family experiment.RecipeName) {
 	o.ProbesSmallImages = family == Plain && !d.Loss.Transports()
 	d.rows, d.network = measure.Measure(d.Config, o)
 	if family == Noise && own.Energy != nil {
-		d.network = measure.Network{IsEnergy: true, Weights: models.NumParams(own.Energy)}
+		d.network = measure.Network{IsEnergy: !m.HasClasses() && cmp.Or(m.Energy, "own") == "own", Weights: models.NumParams(own.Energy)}
 	}
 	d.readsImages = m.TakesImages() || d.rows.Image != nil
 	if family != Plain || learnsField || d.Loss.LikeTorchEBM() {

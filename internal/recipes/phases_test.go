@@ -50,6 +50,23 @@ func TestWhichRunsGetTrajectoriesAndASecondPhase(t *testing.T) {
 	}
 }
 
+// The groups divide the batch, from which another interval of the checks would follow.
+func TestGroupsKeepTheSecondPhase(t *testing.T) {
+	familytest.WriteFiles(t)
+	c, err := ParseLocal("e.yaml", []byte("data: {dataset: two_moons}\nmodel: {kind: onnx, path: energy.onnx}"), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ChooseShards(c, 4, 0, "")
+	if why := ChooseGroups(c, 2, 1); why != "" {
+		t.Fatal(why)
+	}
+	Complete(c, Sizes{Rows: 500, Weight: 500, Dim: 2}, nil)
+	if first := c.Recipe().SecondPhase; first == 0 || first != c.Optimizer.LR.Milestones[0] {
+		t.Errorf("a second phase from step %d, with the rate %+v", first, c.Optimizer.LR)
+	}
+}
+
 // Any length that is given for a stored run is made, even one within its limit. The prior stays as it was at the step of the change.
 func TestALengthContinuesARunWithPhases(t *testing.T) {
 	familytest.WriteFiles(t)
