@@ -10,6 +10,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/checkpoint"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // addTeacher reads the teacher of the coupling reflow, if the experiment has one. It is the experiment's own network with other weights,
@@ -71,7 +72,11 @@ func (m *Model) teacherWeights(path string) ([]float32, *datasets.Affine, error)
 func (m *Model) dataConfig(b *backend.Backend) engine.DataConfig {
 	cfg := m.data
 	if m.Kind() == Plain && m.Config.Recipe().IsPlain { // The loss sees the energy that the ladder measures.
-		cfg = cfg.WithEnergyOf(m.training().Spec)
+		chains := m.training().Spec
+		if tau := cfg.Temperature; tau > 0 && tau != 1 { // The loss divides by it, as the chains have.
+			chains.Network = models.AtTemperature(chains.Network, 1/tau)
+		}
+		cfg = cfg.WithEnergyOf(chains)
 	}
 	if m.teacher != nil {
 		cfg.Coupling = m.teacher.Coupling(b)

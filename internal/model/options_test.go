@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	. "github.com/gomlx/gomlx/core/graph"
+	"gonum.org/v1/gonum/stat"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -125,5 +126,33 @@ func TestOnlyKeysTurnOffTheRecipeOfADenseNetwork(t *testing.T) {
 				t.Errorf("%d rows, %s: model %+v, train %+v, want the whole recipe on the base %s", rows, tc.options, c.Model, c.Train, base)
 			}
 		}
+	}
+}
+
+// Energy matching fits exp(−E/τ). Under SGD it is not whitened, so the chains and the loss must each divide by τ once.
+func TestEnergyMatchingWithSGDFindsTheVarianceOfTheRows(t *testing.T) {
+	t.Parallel()
+	m, err := buildWithOptions(t, bowl{}, 600, nil, "loss.kind=energy_matching loss.n_langevin_steps=60 loss.langevin_dt=0.1 loss.flow_weight_cutoff=0.01 "+
+		"optimizer.kind=sgd optimizer.lr=0.05 train.batch=64 train.steps=150 train.patience=0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	b, learner := modeltest.Start(t, m)
+	for learner.Step() < m.Steps {
+		if _, err := learner.TrainStep(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	theta, err := learner.Theta()
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := m.Sampler().Sample(t.Context(), b, model.Snapshot{Theta: theta}, model.DrawOptions{Samples: 1000})
+	if err != nil {
+		t.Fatal(err)
+	}
+	// A second τ of 0.15 would make it 6.7 times as large.
+	if variance := stat.Variance(backend.To64(s.X), nil); variance < 0.5 || variance > 2 {
+		t.Errorf("the samples have the variance %g, want about that of the rows, 1", variance)
 	}
 }

@@ -71,12 +71,7 @@ func (m *Model) buildChains(energy models.Energy, given *Constants) error {
 		return err
 	}
 	if tau := m.data.Temperature; tau > 0 && tau != 1 { // sample the distribution that the loss trains
-		if wall := spec.Wall(); wall != nil {
-			spec.Network, spec.Base = models.WithDensity(energy, wall), nil
-		} else if spec.Base != nil {
-			spec.Network, spec.Base = models.WithDensity(energy, spec.Domain.Restrict(m.Base)), nil
-		}
-		spec.Network = models.AtTemperature(spec.Network, tau)
+		spec.Network, spec.Base = models.AtTemperature(spec.Energy(), tau), nil
 	}
 	return nil
 }
