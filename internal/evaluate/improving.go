@@ -200,6 +200,9 @@ func (e Evaluator) insteadOfMoreSteps(ev *Evaluation) (r remedies) {
 	r.when(c.Loss.Teaches() == losses.Descent && c.Loss.Coupling.Kind == "independent", advice.Set("loss.coupling", "exact_ot").Explain("whose paths seldom cross"))
 	r.when(c.Loss.Kind == "persistent_cd" && c.Recipe().IsPlain && c.Tempering.Reference != "mixture",
 		advice.Set("loss.kind", "parallel_tempering_cd").Explain("whose chains pass between modes"))
+	hasWorsened := ev.Kept != nil && *ev.Kept <= ev.Step/2
+	r.when(hasWorsened && c.Recipe().IsPlain && (c.Loss.Kind == "score_matching" || c.Loss.Kind == "sliced_score_matching"),
+		advice.Set("loss.kind", "parallel_tempering_cd").Explain("since this loss has made held-out rows less likely"))
 	moreRows := advice.Say("more rows than %d", e.Data.N())
 	if trend == trendLevel {
 		return append(r, moreRows, advice.Say("another network, since further steps hardly helped on held-out rows"))

@@ -76,6 +76,9 @@ func ResultOf(ev *Evaluation) *summary.Result {
 	if ev.MixtureNLL != nil {
 		r.Figures[summary.MixtureKey] = *ev.MixtureNLL
 	}
+	if mixture := ev.findMixture(); mixture != nil && ev.NLLDoubt != "" {
+		r.Figures[summary.DoubtfulGainKey] = -*mixture.Better
+	}
 	if IsOfBlend(ev) {
 		r.Figures[summary.BetaKey] = ev.Blend.Beta
 	}

@@ -75,8 +75,13 @@ func (c *Comparison) drawColumn(column runlog.Column) plots.Panel {
 	for i, s := range c.Settings {
 		series := averageCurves(c.OutcomesOf(s), column.Key, first)
 		for _, r := range s.Runs {
-			if column.Key == evaluate.NLLKey && r.Has(final) {
-				series.Marks = append(series.Marks, [2]float64{float64(*cmp.Or(r.Kept, &r.Steps)), r.Figures[final]})
+			step := float64(*cmp.Or(r.Kept, &r.Steps))
+			switch at := slices.Index(series.X, step); {
+			case column.Key != evaluate.NLLKey:
+			case r.Has(final):
+				series.Marks = append(series.Marks, [2]float64{step, r.Figures[final]})
+			case r.Kept != nil && at >= 0:
+				series.Marks = append(series.Marks, [2]float64{step, series.Y[at]})
 			}
 		}
 		if series.Name, series.Color = c.nameCurve(s), i+1; len(series.X)+len(series.Marks) > 0 {

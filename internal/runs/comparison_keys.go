@@ -113,7 +113,8 @@ func chooseNamingKeys(runs []*Outcome, differences []experiment.Difference) (key
 			for i := range longer {
 				longer[i] += "\n" + d.Values[i]
 			}
-			if isStated(d) == stated && (stated || countDistinct(longer) > countDistinct(names)) {
+			isNews := stated && !slices.Contains(keys, "network") // A name stands for the keys that go with it.
+			if isStated(d) == stated && (isNews || countDistinct(longer) > countDistinct(names)) {
 				keys, names = append(keys, d.Key), longer
 			}
 		}

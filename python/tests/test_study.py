@@ -143,6 +143,7 @@ def test_a_sweep_compares_networks():
     assert table["mixture_nll"].tolist() == [table.attrs["mixture"]["nll"]] * 2
     assert table["gain"].tolist() == pytest.approx((table["mixture_nll"] - table["nll"]).tolist(), abs=1e-3)
     again = kelvin.compare("networks")
+    assert list(again)[:3] == ["rank", "network", "seeds"]
     assert again["runs"].tolist() == table["runs"].tolist() and not any("first weights" in note for note in again.attrs["notes"])
     assert len({path.read_bytes() for path in pathlib.Path("networks").glob("0*/model-*.safetensors")}) == 2
     _program.run("config", "validate", "networks/best.yaml")

@@ -88,10 +88,10 @@ func withPackage(t *testing.T, dir string, env []string) []string {
 }
 
 // strictWarnings is Python that turns Kelvin's warnings into errors, except those that a good run gets now and then by chance: a baseline
-// that is better within the error, an R̂ just above its limit, and a remark on chains that have mixed.
+// that is better within the error or as good, an R̂ just above its limit, and a remark on chains that have mixed.
 const strictWarnings = `import warnings, kelvin
 warnings.simplefilter("error", kelvin.KelvinWarning)
-for by_chance in "the model is no better than a ", ".* not reliable: not yet mixed", ".* may not be reliable: mixes, with":
+for by_chance in "the model is no better than a ", "the network adds next to nothing", ".* not reliable: not yet mixed", ".* may not be reliable: mixes, with":
     warnings.filterwarnings("default", by_chance, kelvin.KelvinWarning)
 `
 

@@ -94,7 +94,7 @@ func (w *openRound) nextToNaN() advice.Finding {
 }
 
 var (
-	narrowSearch = advice.Say("narrow the priors or the bounds")
+	narrowSearch = advice.Say("narrow the priors or the bounds").OnlyIn(advice.SampleEnergy)
 	giveStarts   = advice.Set("starts", nil).Say("give starting points in every mode")
 )
 
@@ -104,7 +104,7 @@ func (r *run) searchAdvice() (all []advice.Finding) {
 		return []advice.Finding{r.noIntegral}
 	}
 	warn := func(code, problem, remedy string, others ...advice.Remedy) {
-		all = append(all, advice.Finding{Code: code, Level: "warn", Problem: problem, Remedies: append([]advice.Remedy{{Words: remedy}}, others...)})
+		all = append(all, advice.Finding{Code: code, Level: "warn", Problem: problem, Remedies: append([]advice.Remedy{{Words: remedy, In: advice.SampleEnergy}}, others...)})
 	}
 	unfinished := func(problem, remedy string, others ...advice.Remedy) {
 		warn("unfinished_search", "the search is unfinished: "+problem, remedy, others...)

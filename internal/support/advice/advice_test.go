@@ -117,3 +117,12 @@ func FuzzRestate(f *testing.F) {
 		}
 	})
 }
+
+func TestATrainedModelGetsNoRemedyOfAPosterior(t *testing.T) {
+	f := Warnf("missed_mode", "a mode is missing").With(": ", Say("narrow the priors").OnlyIn(SampleEnergy))
+	for task, want := range map[Task]string{SampleEnergy: "a mode is missing: narrow the priors", SampleGiven: "a mode is missing"} {
+		if got := (Caller{Language: Python, Task: task}).Render(f); got != want {
+			t.Errorf("%s: %q, want %q", task, got, want)
+		}
+	}
+}

@@ -69,6 +69,8 @@ func (c Caller) renderRemedy(r Remedy) (string, Task) {
 	by, found := c.FindCall(r)
 	setting := by.Spell(r.Key, r.Value)
 	switch {
+	case r.Key == "" && r.In == SampleEnergy && c.Task == SampleGiven: // A trained model has no priors or bounds to change.
+		return "", ""
 	case r.Key == "":
 		return r.Words, ""
 	case c.Task == OwnLoop && ownLoopWords[r.Key] != "":

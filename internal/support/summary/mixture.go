@@ -113,6 +113,8 @@ func (r Ranking) DescribeMixture() (lines []string) {
 		gain := s.Figures[GainKey]
 		var text string
 		switch sign, stdErr := s.standing(); {
+		case s.Counts[GainKey] == 0 && s.Figures[DoubtfulGainKey] < 0:
+			text = fmt.Sprintf("has no reliable likelihood; it is behind the mixture by %.2g nats if its log Z is right", -s.Figures[DoubtfulGainKey])
 		case s.Counts[GainKey] == 0:
 			text = "has no reliable likelihood to compare with the mixture"
 		case sign > 0:

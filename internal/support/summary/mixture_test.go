@@ -14,7 +14,7 @@ func TestSettingsAreComparedWithTheBestMixture(t *testing.T) {
 		}
 		return NewSetting(name, New(Source{Checksum: rows, Result: r}))
 	}
-	doubtful := NewSetting("doubtful", New(Source{Checksum: "rows", Result: &Result{Figures: map[string]float64{MixtureKey: 35}}}))
+	doubtful := NewSetting("doubtful", New(Source{Checksum: "rows", Result: &Result{Figures: map[string]float64{MixtureKey: 35, DoubtfulGainKey: -8}}}))
 	settings := []*Setting{setting("flattered", "rows", 37, 38, nil), setting("blend", "rows", 35, 35, map[string]float64{BetaKey: 0}),
 		doubtful, setting("elsewhere", "other rows", 1, 9, nil)}
 	by := Figure{Key: NLLKey, OfDensity: true}
@@ -22,7 +22,7 @@ func TestSettingsAreComparedWithTheBestMixture(t *testing.T) {
 	want := []string{
 		"blend is level with the mixture within the error (+0.000 ± 0.100 nats); it is a blend in which the network has the weight β = 0.00",
 		"flattered is behind the mixture by 2.000 ± 0.100 nats",
-		"doubtful has no reliable likelihood to compare with the mixture",
+		"doubtful has no reliable likelihood; it is behind the mixture by 8 nats if its log Z is right",
 		"no setting beats the mixture, which has no network",
 	}
 	if got := r.DescribeMixture(); !slices.Equal(got, want) || r.Mixture.Figures[NLLKey] != 35 {

@@ -136,9 +136,9 @@ const (
 	MMDKey     = "mmd2"
 	LossKey    = "loss"
 	SecondsKey = "seconds"
-	// GainKey is the figure for the gain over the run's mixture, whose own NLL has MixtureKey. A blend has its β as BetaKey. These two are
-	// no [Figure], since they rank nothing.
-	GainKey, MixtureKey, BetaKey = "gain", "mixture_nll", "blend_beta"
+	// GainKey is the figure for the gain over the run's mixture, whose own NLL has MixtureKey. DoubtfulGainKey replaces it if log Z is
+	// not reliable, and a blend has its β as BetaKey. Only the first is a [Figure], since the others rank nothing.
+	GainKey, MixtureKey, DoubtfulGainKey, BetaKey = "gain", "mixture_nll", "gain_in_doubt", "blend_beta"
 	// Validation precedes the key of a figure of the test rows in that of the same figure of the validation rows.
 	Validation = "validation_"
 )
