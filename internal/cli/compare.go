@@ -29,7 +29,7 @@ func newCompareCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "compare RUN|NAME…",
 		Short: "Compare runs: settings that differ, results, and curves",
-		Long: `Compare runs: the settings that differ, the final results, and all curves in one picture. RUN is the folder of a finished or
+		Long: `Compare runs: the settings that differ, the final results, and their curves in one picture. RUN is the folder of a finished or
 running training, or of a sweep. NAME is an experiment of a cluster, or a pattern such as 'moons-*'.
 
 Runs that differ only in their seeds are one setting, with means and standard errors. Settings with the same rows and the

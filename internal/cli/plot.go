@@ -54,7 +54,7 @@ func newPlotKind(kind, short string, formats ...string) *cobra.Command {
 	}
 	about := "the run's folder"
 	if kind == "curves" {
-		about += "; given several times, the curves of all runs are drawn together, in compared.<format> of the first folder"
+		about += "; given several times, the held-out curves and the loss of all runs are drawn together, in compared.<format> of the first folder"
 	}
 	cmd.Flags().StringArrayVar(&dirs, "run", nil, about)
 	cmd.Flags().StringVar(&file, "file", "", "where to write it (default <run>/"+kind+".<format>)")

@@ -11,7 +11,7 @@ import (
 // Earlier versions stored the likelihoods of the scaled rows, at first without what converts them.
 func TestAStoredEvaluationIsReadInTheUnitsOfTheData(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "run")
-	want := scaledRun(t, dir).Evaluation
+	want := scaledRun(t, dir, "data.test_fraction=0.2", "model.hidden=[4]", "model.base=gaussian").Evaluation
 	offset := want.LogZOffset
 	scaled := map[string]any{"step": want.Step, "nll": *want.NLL - offset, "log_z": *want.LogZ - offset,
 		"simple_estimates": []any{map[string]any{"name": "Gaussian mixture", "nll": *want.NLL - offset - 0.5, "better": 0.5, "std_err": 0.1}}}

@@ -163,8 +163,6 @@ func TestCompareCurves(t *testing.T) {
 		}
 		for step := 10; step < 200; step += 10 {
 			rec := runlog.Record{Step: step}
-			rec.Set("grad_norm", 2)
-			rec.SetList("swap_accept", []float64{0.8, 0.7, 0.75})
 			rec.Set("loss", 1/float64(step))
 			if err := w.Write(rec); err != nil {
 				t.Fatal(err)
@@ -179,7 +177,7 @@ func TestCompareCurves(t *testing.T) {
 		dirs []string
 		want []string
 	}{
-		{dirs, []string{">a<", ">b<", "loss", ", lowest pair"}},
+		{dirs, []string{">a<", ">b<", "loss"}},
 		{[]string{dirs[0], dirs[0]}, []string{filepath.Base(dirs[0])}}, // the same name twice does not help
 	} {
 		fig, err := CompareCurves(tc.dirs)
