@@ -208,6 +208,19 @@ def test_a_study_on_three_replicas_has_the_table_of_one_machine(cluster):
         pandas.testing.assert_frame_equal(*(t.filter(regex="^(?!seconds|runs)") for t in (here, table)), check_exact=True)
 
 
+def test_a_sweep_of_networks_is_compared_by_their_names(cluster):
+    jnp = pytest.importorskip("jax.numpy")
+    pytest.importorskip("pandas")
+
+    def maker(width):
+        return lambda seed: (lambda p, x: jnp.tanh(x @ p).sum(1), np.random.default_rng(seed).normal(size=(2, width)).astype("f"))
+
+    settings = {"network": {"narrow": maker(2), "wide": maker(4)}, "seed": [1, 2]}
+    kelvin.sweep(X, settings=settings, out="nets", cluster="local", steps=2, **{key: SMALL[key] for key in ("backend", "evaluate")})
+    table = kelvin.compare("nets-*", cluster="local")
+    assert sorted(table["network"]) == ["narrow", "wide"] and [len(runs) for runs in table["runs"]] == [2, 2]
+
+
 def test_a_job_is_paused_scaled_and_resumed_with_other_settings(cluster):
     job = kelvin.submit(X, steps=ENDLESS, cluster="local", **SMALL)
     subprocess.run([os.environ["KELVIN_TEST_PROGRAM"], "wait", job.name, "--for", "running"], check=True)

@@ -153,3 +153,9 @@ def test_a_sweep_compares_networks():
 def test_an_array_under_an_unknown_keyword_is_named():
     with pytest.raises(TypeError, match="test: an array"):
         kelvin.train(X, test=X)
+
+
+def test_an_energy_takes_guidance():
+    run = kelvin.train(X, labels=(X[:, 0] > np.random.default_rng(1).normal(1, 0.7, len(X))).astype(int), **SMALL)
+    plain, guided = (run.sample(200, label=1, guidance=guidance, seed=1).x[:, 0].mean() for guidance in (0.1, 4))
+    assert guided > plain + 0.1
