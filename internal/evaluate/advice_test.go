@@ -179,7 +179,7 @@ func TestAnUnusualRateIsNamedFirst(t *testing.T) {
 		{"0.0005", improving, "raise"},
 		{"0.0005", Evaluation{}, ""},
 		{"0.01", behind, ""},
-		{"{kind: cosine, start: 0.001, end: 0.00001}", behind, ""}, // the stored default of few rows
+		{"{kind: cosine, start: 0.001, end: 0.00001}", behind, "raise"}, // The shape of the default does not make it one.
 	} {
 		p, err := model.Build(modeltest.Parse(t, "go", modeltest.TwoModesIn3D, "optimizer.lr="+tc.rate), nil, nil)
 		if err != nil {

@@ -11,15 +11,19 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/testing/testutil/testlength"
 )
 
-// shortPhases has a first phase of 40 steps, and leaves the length open.
-func shortPhases() []string {
-	return []string{"train={frames: 0, batch: 96}", "model.hidden=[24]", "tempering.split=3", "evaluate.every=20", "evaluate.check_scans=8",
-		"optimizer.lr={kind: trapezoid, start: 0.02, milestones: [40], gamma: 0.6, warmup_steps: 2, hold: 0}"}
+// loadShortPhases returns an experiment whose recipe has a first phase of 40 steps, and a second one of 80.
+func loadShortPhases(t *testing.T, rows []float64, dim int) *experiment.Config {
+	cfg := loadOnRows(t, rows, dim, "train={frames: 0, batch: 96, steps: 120, all_steps: false}", "model.hidden=[24]", "tempering.split=3", "evaluate.every=20",
+		"evaluate.check_scans=8", "optimizer.lr={kind: trapezoid, start: 0.02, milestones: [40], gamma: 0.6, warmup_steps: 2, hold: 0}")
+	recipe := cfg.Recipe()
+	recipe.SecondPhase = 40
+	cfg.SetRecipe(recipe)
+	return cfg
 }
 
 func TestRowsOfAGaussianGetNoSecondPhase(t *testing.T) {
 	const dim = 4
-	s, err := Train(t.Context(), loadOnRows(t, rng.New(1, rng.Sample, 0, 0).Normals(3000*dim), dim, shortPhases()...), options(t.TempDir()))
+	s, err := Train(t.Context(), loadShortPhases(t, rng.New(1, rng.Sample, 0, 0).Normals(3000*dim), dim), options(t.TempDir()))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +40,7 @@ func TestASecondPhaseHasTheSameBitsOnReplicasAndAfterAResume(t *testing.T) {
 	for pair := range slices.Chunk(rows, 2) {
 		pair[1] = 0.2*pair[1] + math.Cos(1.5*pair[0])
 	}
-	cfg := loadOnRows(t, rows, dim, shortPhases()...)
+	cfg := loadShortPhases(t, rows, dim)
 	want, err := Train(t.Context(), cfg.Clone(), options(t.TempDir()))
 	if err != nil {
 		t.Fatal(err)
