@@ -33,6 +33,23 @@ class Residual(nn.Module):
         return self.last(h)
 
 
+class Gated(nn.Module):
+    """Three residual blocks with gated units (Shazeer 2020): about 150,000 weights."""
+
+    def __init__(self, dim: int, width: int = 128):
+        super().__init__()
+        self.first, self.last = nn.Linear(dim, width), nn.Linear(width, 1)
+        self.ups = nn.ModuleList(nn.Sequential(nn.LayerNorm(width, elementwise_affine=False), nn.Linear(width, 2 * width)) for _ in range(3))
+        self.downs = nn.ModuleList(nn.Linear(width, width) for _ in range(3))
+
+    def forward(self, x: Tensor) -> Tensor:
+        h = self.first(x)
+        for up, down in zip(self.ups, self.downs):
+            value, gate = up(h).chunk(2, 1)
+            h = h + down(value * nn.functional.silu(gate))
+        return self.last(h)
+
+
 class Convolutions(nn.Module):
     """A small CNN along the coordinates."""
 
@@ -65,6 +82,7 @@ def mlp(activation: type[nn.Module], hidden: list[int], dim: int) -> nn.Module:
 
 NETWORKS: dict[str, Callable[[int], nn.Module]] = {
     "residual": Residual,
+    "gated": Gated,
     "cnn": Convolutions,
     "transformer": Attention,
     "silu32": functools.partial(mlp, nn.SiLU, [32] * 2),

@@ -2,6 +2,7 @@
 
 bsds       bsds/train and bsds/val are those folders of BSDS500/data/images in github.com/BIDS/BSDS500, which make up BSDS300.
 miniboone  miniboone/val.npy and test.npy are from data/miniboone of github.com/vsimkus/variational-gibbs-inference. The first one trains.
+codes      The 40 numbers in which a small autoencoder describes each digit of train-images-idx3-ubyte. They are kept as codes.npy.
 sentences  Principal components of the embeddings of all-MiniLM-L6-v2 for comments of Go's standard library. They are computed once, with
            onnxruntime and huggingface_hub, and kept as sentences.npy.
 """
@@ -14,13 +15,16 @@ import subprocess
 from collections.abc import Iterator
 
 import numpy as np
+import torch
 from numpy.random import Generator
+from torch import nn
 
-from benchmarks.learning.shapes import RealRows, find_file
+from benchmarks.learning.shapes import REAL_ROWS, REAL_TEST_ROWS, RealRows, find_file
 from benchmarks.learning.tasks import Task
 
 PATCHES, TEST_PATCHES = 100_000, 10_000
 SENTENCES, TEST_SENTENCES = 11_000, 3000
+CODE = 40
 ENCODER = "Xenova/all-MiniLM-L6-v2"
 
 
@@ -97,8 +101,33 @@ def read_sentences(columns: int, _: Generator) -> list[np.ndarray]:
     return np.split(np.load(kept)[:, :columns], [SENTENCES])
 
 
+def encode_digits() -> np.ndarray:
+    """Trains the autoencoder on the training rows alone, and returns the codes of these and of the test rows."""
+    torch.manual_seed(0)
+    images = np.fromfile(find_file("train-images-idx3-ubyte"), "u1", offset=16).reshape(-1, 784)
+    x = torch.tensor(images[: REAL_ROWS + REAL_TEST_ROWS]) / 255
+    encoder = nn.Sequential(nn.Linear(784, 256), nn.SiLU(), nn.Linear(256, CODE))
+    decoder = nn.Sequential(nn.Linear(CODE, 256), nn.SiLU(), nn.Linear(256, 784))
+    adam = torch.optim.Adam([*encoder.parameters(), *decoder.parameters()], 2e-3)
+    for _ in range(1500):
+        batch = x[torch.randint(REAL_ROWS, (128,))]
+        adam.zero_grad()
+        nn.functional.binary_cross_entropy_with_logits(decoder(encoder(batch)), batch).backward()
+        adam.step()
+    with torch.no_grad():
+        return np.asarray(encoder(x))
+
+
+def read_codes(_: Generator) -> list[np.ndarray]:
+    kept = pathlib.Path(os.environ.get("KELVIN_DATA", "."), "codes.npy")
+    if not kept.exists():
+        np.save(kept, encode_digits())
+    return np.split(np.load(kept), [REAL_ROWS])
+
+
 TASKS: dict[str, Task] = {
     "bsds": RealRows(read_bsds),
+    "codes": RealRows(read_codes),
     "miniboone": RealRows(read_miniboone),
     **{f"sentences{columns}": RealRows(functools.partial(read_sentences, columns)) for columns in (64, 256, 384)},
 }
