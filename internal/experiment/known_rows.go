@@ -42,7 +42,7 @@ func (c *Config) KnownRows() string {
 	return c.known.checksum
 }
 
-// MarshalStored is [Marshal] for an experiment that goes to a cluster. It adds the checksum of [Config.KnownRows], which [Parse] reads.
+// MarshalStored is [Marshal] for an experiment that goes to a cluster. It adds the checksum of [Config.KnownRows], which [Reader.Parse] reads.
 func MarshalStored(c *Config) ([]byte, error) {
 	text, err := Marshal(c)
 	if err != nil || c.KnownRows() == "" {
