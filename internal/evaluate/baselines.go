@@ -39,13 +39,10 @@ func (e Evaluator) compare(ctx context.Context, ev *Evaluation, energy weighted,
 			own.weights = append(own.weights, energy.weights[i*n/m])
 		}
 	}
-	// If these are only some of the test rows, estimate the likelihood of all from the difference to another one that is known for all.
-	anchor, anchorNLL := own.values, *ev.NLL
-	if known := e.trueNLL(m); len(known) > 0 && ev.TrueNLL != nil {
-		anchor, anchorNLL = known, *ev.TrueNLL
-	}
-	add := func(estimate baseline.Estimate, nll float64, gains weighted) {
-		better, stdErr := gains.mean()
+	// If these are only some of the test rows, estimate the likelihood of all from the difference to another one that is known for all:
+	// the model's, or the true one if that difference varies less.
+	known := e.trueNLL(m)
+	add := func(estimate baseline.Estimate, nll, better, stdErr float64) {
 		if ev.NLLKind == "bridge" && ev.Evidence != nil && ev.Evidence.BridgeErr > 0 {
 			stdErr = math.Hypot(stdErr, ev.Evidence.BridgeErr)
 		}
@@ -56,8 +53,15 @@ func (e Evaluator) compare(ctx context.Context, ev *Evaluation, energy weighted,
 		gainsOver := func(nll []float64) weighted {
 			return own.with(floats.AddTo(make([]float64, m), nll, estimate.LogDensity))
 		}
-		gain, _ := gainsOver(anchor).mean()
-		add(estimate, anchorNLL-gain, gainsOver(own.values))
+		better, stdErr := gainsOver(own.values).mean()
+		nll := *ev.NLL - better
+		if len(known) > 0 && ev.TrueNLL != nil {
+			if gain, gainErr := gainsOver(known).mean(); gainErr < stdErr {
+				nll = *ev.TrueNLL - gain
+				better = *ev.NLL - nll
+			}
+		}
+		add(estimate, nll, better, stdErr)
 		ev.noise = max(ev.noise, estimate.Width/2)
 	}
 	if estimate, logProb := e.recipe().builtInBaseline(); logProb != nil { // it is cheap enough for all test rows
@@ -66,8 +70,8 @@ func (e Evaluator) compare(ctx context.Context, ev *Evaluation, energy weighted,
 			e.Test.ReadRow(row, i)
 			gains.values[i] = energy.values[i] + *StateLogZ(ev) + e.baselineLogDet(i) + logProb(row)
 		}
-		gain, _ := gains.mean()
-		add(estimate, *ev.NLL-gain, gains)
+		better, stdErr := gains.mean()
+		add(estimate, *ev.NLL-better, better, stdErr)
 	}
 	return err
 }

@@ -201,6 +201,9 @@ func TestFiguresOfOneReportAreOfTheSameRows(t *testing.T) {
 	}
 	found := 0
 	for _, e := range ev.Estimates {
+		if math.Abs(*ev.NLL-e.NLL-*e.Better) > 1e-9 {
+			t.Errorf("%s: %.4f beside the model's %.4f, but better by %.4f", e.Name, e.NLL, *ev.NLL, *e.Better)
+		}
 		if e.Name == "Gaussian mixture" {
 			found++
 			if off := e.NLL - want; off < -0.005 || off > 0.05 {
