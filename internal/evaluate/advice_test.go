@@ -63,9 +63,10 @@ func TestMoreStepsAreAdvisedOnlyIfHeldOutRowsGain(t *testing.T) {
 			{Step: 30, lossTrend: trendFalling},
 			{Step: 30, lossTrend: trendFalling, Kept: new(20)},
 			{Step: 30, lossTrend: trendLevel},
-			{Step: 30},
+			{Step: 2 * shortSteps},
+			{Step: 30}, // Nothing is known, but more steps are cheap.
 		} {
-			gains := ev.lossTrend == trendFalling && ev.Kept == nil
+			gains := ev.lossTrend == trendFalling && ev.Kept == nil || ev.lossTrend == trendUnknown && ev.Step == 30
 			for i, r := range []remedies{e.moreLearning(ev), e.confineSamples(ev)} {
 				want := gains && (i == 0 || e.Field() != nil)
 				if got := (advice.Finding{Remedies: r}).String(); len(r) == 0 || strings.Contains(got, "train.steps") != want {

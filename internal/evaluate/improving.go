@@ -206,7 +206,11 @@ func (e Evaluator) insteadOfMoreSteps(ev *Evaluation) (r remedies) {
 	}
 	canCheck := model.IsValidatedByLoss(e.Model) || e.recipe().whyNoLikelihood() == ""
 	if every := max(1, ev.Step/checks); canCheck && (c.Evaluate.Every == 0 || c.Evaluate.Every > max(every, ev.Step/2)) {
-		return append(r, advice.Set("evaluate.every", every).Explain("which shows whether held-out rows still gain"))
+		check := advice.Set("evaluate.every", every).Explain("which shows whether held-out rows still gain")
+		if ev.Step <= shortSteps { // A longer one is cheap, and saves the training that would only measure.
+			return append(r, e.moreSteps(), check.After(" and "))
+		}
+		return append(r, check)
 	}
 	return append(r, moreRows, advice.Say("another network"))
 }
