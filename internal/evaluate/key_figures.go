@@ -58,6 +58,9 @@ func ResultOf(ev *Evaluation) *summary.Result {
 	r := &summary.Result{Figures: map[string]float64{}, Errors: map[string]float64{}, Missing: map[string]string{},
 		HasDensity: ev.NLL != nil || ev.Withheld != "" && ev.LogZ != nil,
 		Verdict:    cmp.Or(ev.Status, ev.SamplesStatus).Phrase(), Unmixed: ev.SamplesStatus == tempering.StatusDoesNotMix}
+	if strings.HasPrefix(ev.Verdict, summary.Exact) {
+		r.Verdict = summary.Exact
+	}
 	for _, n := range ev.Numbers() {
 		switch {
 		case n.Better == Neither || hasScaledDistances(ev) && (n.Key == slicedKey || n.Key == summary.MMDKey):

@@ -115,6 +115,20 @@ func Problems(ev *Evaluation) string {
 	return paragraph(parts...)
 }
 
+// Headline is the first line of a report whose training had no problems: the doubt about the chains, or else how the model stands.
+func Headline(ev *Evaluation) string {
+	if status, _ := ev.decisiveVerdict(); status != "" && status != tempering.StatusMixes {
+		return "Verdict on the chains: " + status.Phrase() + "."
+	}
+	if _, text := ev.againstBaseline(); text != "" {
+		return "The model is " + text + "."
+	}
+	if len(ev.Advice) > 0 {
+		return "The evaluation has found something to improve."
+	}
+	return "The evaluation has found no problem."
+}
+
 // verdict is the summary as one paragraph: problems, the chains, the baseline, the likelihood, the samples, and the kept weights.
 // Each sentence says one thing and names its subject, since any of them may be the first.
 func (ev *Evaluation) verdict() string {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
@@ -55,6 +56,26 @@ func TestTheOpeningParagraph(t *testing.T) {
 		if got := ev.verdict(); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
+	}
+}
+
+func TestEveryReportHasAHeadline(t *testing.T) {
+	ahead := []Estimate{{Name: "Gaussian", NLL: 3, Better: new(-1.0), StdErr: new(0.1)}}
+	for want, ev := range map[string]Evaluation{
+		"The model is ahead of its best baseline": {NLL: new(2.0), Estimates: ahead},
+		"Verdict on the chains: does not mix.":    {NLL: new(2.0), Estimates: ahead, Status: tempering.StatusDoesNotMix, Verdict: "does not mix: R̂ 1.5"},
+		"The evaluation has found no problem.":    {},
+	} {
+		if got := Headline(&ev); !strings.HasPrefix(got, want) {
+			t.Errorf("got  %s\nwant %s", got, want)
+		}
+	}
+}
+
+func TestAModelWithoutChainsIsNotSaidToMix(t *testing.T) {
+	var ev Evaluation
+	if ev.setDirect(model.DirectVerdict); ResultOf(&ev).Verdict != "exact" {
+		t.Errorf("verdict %q, want exact", ResultOf(&ev).Verdict)
 	}
 }
 

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -51,6 +52,7 @@ func (r Reporter) writeReport(dir string, figures []plots.ReportFigure, sections
 	if ev.Cause != nil { // it is the first thing to read
 		d.Verdict = strings.TrimSpace(d.Verdict + " " + ev.Advice[0])
 	}
+	d.Verdict = cmp.Or(d.Verdict, evaluate.Headline(ev))
 	if around := r.Noise.DescribeAround(); around != "" {
 		d.Answers = append(d.Answers, plots.Row{Key: "What was added around the network?", Value: "noise levels", Note: around})
 	}

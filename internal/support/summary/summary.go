@@ -57,6 +57,9 @@ type Result struct {
 	Batches []float64 `json:"validation_batches,omitempty"`
 }
 
+// Exact is the [Result.Verdict] of a model whose samples are independent draws.
+const Exact = "exact"
+
 // Source is what a folder or a cluster knows of a run.
 type Source struct {
 	Name, State, Why   string
