@@ -72,7 +72,7 @@ The folder of a run may be an argument or --run DIR, in every command that takes
 		{"ladder", "Ladders and checkpoints:", []*cobra.Command{newTemperingCommand(), newCutCommand(), newBufferCommand(), newParamsCommand()}},
 		{"files", "Experiments and data:", []*cobra.Command{newConfigCommand(), newDataCommand(), newPlanCommand()}},
 		{"cluster", "Experiments on a cluster:", append(clustercmd.NewExperimentCommands(readSampling), newExportCommand())},
-		{"operate", "Run a cluster:", clustercmd.NewOperatorCommands(readSampling)},
+		{"operate", "Run a cluster:", clustercmd.NewOperatorCommands(readSampling, compareForPage)},
 		{"machine", "This machine, and other programs:", []*cobra.Command{newBackendCommand(), newBenchCommand(), newSessionCommand(), newChainsCommand(), clustercmd.NewReplicaCommand(), newVersionCommand()}},
 	} {
 		root.AddGroup(&cobra.Group{ID: g.id, Title: g.title})

@@ -44,7 +44,7 @@ func openPage(address string, source dashboard.Source) (*page, error) {
 	if err != nil {
 		return nil, fmt.Errorf("page: %w, use a free port such as %s", err, anyPort)
 	}
-	p := &page{hub: dashboard.NewHub(source, evaluate.KeyFigures()), served: make(chan error, 1), URL: "http://" + listener.Addr().String() + dashboard.PagePath}
+	p := &page{hub: dashboard.NewHub(source, evaluate.KeyFigures(), compareForPage), served: make(chan error, 1), URL: "http://" + listener.Addr().String() + dashboard.PagePath}
 	p.hub.AllowNotes(p.hub.Key())
 	p.server = &http.Server{Handler: p.hub.Handler(), ReadHeaderTimeout: 10 * time.Second, MaxHeaderBytes: 16 << 10}
 	go func() { p.served <- p.server.Serve(listener) }()

@@ -74,22 +74,23 @@ func background(t *testing.T, work func(context.Context)) (stop func()) {
 }
 
 // findFigures waits until the table and the comparison of a page have what `compare -o json` prints for some runs, and no other figure. A
-// run's id is made of its argument. It returns the summaries. PAGE_SHOTS names a folder for screenshots.
+// run's id is made of its argument. It returns the summaries.
 func findFigures(t *testing.T, page *chromium.Page, link string, id func(string) string, args ...string) []*summary.Run {
 	t.Helper()
-	var printed struct{ Runs []*summary.Run }
+	var printed struct {
+		Figures []string
+		Runs    []*summary.Run
+	}
 	if err := json.Unmarshal([]byte(mustExecute(t, "compare -o json", args...)), &printed); err != nil {
 		t.Fatal(err)
 	}
 	want, compared, columns := map[string][]string{}, url.Values{}, url.Values{"all": {"runs"}, "column": {"chains"}}
-	for _, f := range evaluate.KeyFigures() {
-		columns.Add("column", f.Key)
-	}
+	columns["column"] = append(columns["column"], printed.Figures...)
 	for i, run := range printed.Runs {
 		compared.Add("run", id(args[i]))
 		cells := []string{}
-		for _, f := range evaluate.KeyFigures() {
-			if run.Has(f.Key) && f.Key != summary.SecondsKey {
+		for _, key := range printed.Figures {
+			if f, _ := evaluate.KeyFigureNamed(key); run.Has(f.Key) && f.Key != summary.SecondsKey {
 				cells = append(cells, f.Key+" "+run.FormatFigure(f))
 			}
 		}
@@ -107,20 +108,86 @@ func findFigures(t *testing.T, page *chromium.Page, link string, id func(string)
 		t.Helper()
 		page.Go(link + "&" + address)
 		page.Until(`Object.entries(` + string(text) + `).every(([name, cells]) => ` + cellsOfName + shown)
-		if dir := os.Getenv("PAGE_SHOTS"); dir != "" {
-			if err := os.WriteFile(filepath.Join(dir, t.Name()+file), page.Shot(), 0o644); err != nil {
-				t.Error(err)
-			}
-		}
+		page.Keep(file)
 	}
 	page.Screen(1280, 900, false)
 	const inTable = `[...[...document.querySelectorAll("#runs a")].find((a) => a.textContent === name).closest("tr").querySelectorAll("[data-key]")]`
-	find("-table.png", columns.Encode(), inTable)
-	find("-compared.png", compared.Encode(), `[...document.querySelectorAll(".results tbody tr")].map((r) => r.cells[[...document.querySelectorAll(".results th")].findIndex((h) => h.textContent === name)].querySelector("[data-key]"))`)
+	find("-table", columns.Encode(), inTable)
+	find("-compared", compared.Encode(), `[...document.querySelectorAll(".results tbody tr")].map((r) => r.cells[[...document.querySelectorAll(".results th")].findIndex((h) => h.textContent === name)].querySelector("[data-key]"))`)
 	return printed.Runs
 }
 
-const starredNLL = `[...document.querySelectorAll(".results .best[data-key=nll]")].map((e) => e.textContent).join()`
+// sweepOfLosses has two losses with two seeds each.
+const sweepOfLosses = "sweep watched.yaml --out runs/losses --set loss.kind=parallel_tempering_cd,denoising_score_matching --set seed=1,2 --set train.steps=8 --quiet"
+
+// findSweep waits until a page shows sweepOfLosses as `compare` does, in its list and in the comparison of the runs.
+func findSweep(t *testing.T, page *chromium.Page, link, runs string) {
+	t.Helper()
+	var printed struct {
+		By       string
+		Notes    []string
+		Settings []struct {
+			summary.Setting
+			Runs []string
+		}
+	}
+	if err := json.Unmarshal([]byte(mustExecute(t, "compare -o json", runs)), &printed); err != nil {
+		t.Fatal(err)
+	}
+	by, _ := evaluate.KeyFigureNamed(printed.By)
+	var ranked [][]string
+	for _, s := range printed.Settings {
+		if len(s.Runs) == 2 && s.Rank > 0 {
+			ranked = append(ranked, []string{fmt.Sprint(s.Rank), s.Values["loss.kind"], fmt.Sprintf(by.Format+" ± "+by.Format, s.Figures[by.Key], s.Errors[by.Key])})
+		}
+	}
+	if len(ranked) != 2 {
+		t.Fatalf("%+v, want two ranked settings of two seeds", printed)
+	}
+	want, err := json.Marshal(map[string]any{"rows": ranked, "heads": []string{"rank", "loss.kind", by.Title}, "notes": printed.Notes})
+	if err != nil {
+		t.Fatal(err)
+	}
+	hasSheet := `(({ rows, heads, notes }) => {
+		const sheet = [...document.querySelectorAll(".sheet-of-settings")].find((s) => s.checkVisibility()), texts = (of, part) => [...of.querySelectorAll(part)].map((e) => e.textContent);
+		const shown = [...sheet.querySelectorAll("tbody tr")].map((r) => heads.map((h) => r.cells[texts(sheet, "th").indexOf(h)].textContent)).filter(([rank]) => /^\d/.test(rank));
+		return JSON.stringify([shown, texts(sheet, "p")]) === JSON.stringify([rows, notes.map((n) => n.replaceAll("\x60", ""))]);
+	})(` + string(want) + `)`
+	page.Screen(1280, 900, false)
+	page.Go(link + "&all=runs")
+	page.Until(fmt.Sprintf(`[%q, %q].every((part) => document.querySelector(".folded").textContent.includes(part))`, ranked[0][1], "best setting "+ranked[0][2]))
+	page.Eval(`document.querySelector(".folded button").click()`, nil)
+	page.Until(hasSheet)
+	page.Keep("-sweep")
+	page.Eval(`document.querySelector(".folded input").click(); document.querySelector(".primary").click()`, nil)
+	page.Until(`document.querySelector("h2").textContent === "4 runs" && document.querySelector(".uplot") && ` + hasSheet)
+	page.Until(`["seed", "loss.kind"].every((key) => [...document.querySelectorAll(".results td")].some((c) => c.textContent === key))`)
+	page.Keep("-sweep-compared")
+	page.Go(link + "&all=runs&group=none&search=" + url.QueryEscape("seed=1 denoising"))
+	page.Until(`document.querySelector("input[type=search]").value === "seed=1 denoising" && document.querySelectorAll("#runs a").length === 1`)
+}
+
+func TestThePageRanksASweepAsCompareDoes(t *testing.T) {
+	testlength.Slow(t)
+	page := chromium.Open(t)
+	inWatchedFolder(t)
+	mustExecute(t, sweepOfLosses)
+	p, err := openPage(anyPort, runs.NewGallery("runs"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer p.Close()
+	findSweep(t, page, p.Link(), "runs/losses")
+
+	// After the frames of a training comes the model that was evaluated.
+	mustExecute(t, "train watched.yaml --out runs/blend --set train.steps=8 --set train.frames=2 --set model.base=flat --set tempering.reference=mixture --set model.blend=true")
+	page.Go(p.Link() + "&run=" + url.QueryEscape(runs.PageID("runs/blend")))
+	page.Until(`/the final model/.test(document.querySelector(".landscape").parentElement.innerText) && document.querySelector(".film input").max > 1`)
+	page.Keep("-blend")
+	if problems := page.Problems(); len(problems) > 0 {
+		t.Errorf("in the console: %q", problems)
+	}
+}
 
 func TestThePageHasTheFiguresOfCompare(t *testing.T) {
 	testlength.Slow(t)
@@ -148,11 +215,6 @@ func TestThePageHasTheFiguresOfCompare(t *testing.T) {
 	if !best.Has("nll") || doubtful.Missing["nll"] == "" || interrupted.State != runlog.Interrupted || interrupted.Has("nll") {
 		t.Fatalf("want a likelihood, a withheld one, and an interrupted run without one: %+v, %+v, %+v", best, doubtful, interrupted)
 	}
-	if all[1].Figures["nll"] < best.Figures["nll"] {
-		best = all[1]
-	}
-	nll, _ := evaluate.KeyFigureNamed("nll")
-	page.Until(fmt.Sprintf("%s === %q", starredNLL, best.FormatFigure(nll)))
 
 	// An open page shows a later evaluation, and then another run in the same folder.
 	page.Go(p.Link() + "&run=" + url.QueryEscape(runs.PageID("runs/doubtful")))
@@ -200,13 +262,13 @@ func TestThePageOfAClusterHasTheFiguresOfCompare(t *testing.T) {
 	background(t, func(ctx context.Context) { // It ends with an error when it is stopped.
 		_ = replica.Pool(ctx, replica.PoolOptions{Coordinators: client, Options: replica.Options{ID: "r", BuildOffer: runjob.Replicated, Version: replica.Version(), Log: slog.New(slog.DiscardHandler)}})
 	})
-	mustExecute(t, "submit watched.yaml --set name=slow --wait --timeout 5m")
-	mustExecute(t, "submit watched.yaml --set name=fast --set optimizer.lr=0.03 --wait --timeout 5m")
-	all := findFigures(t, page, at["api"]+"/ui#token="+url.QueryEscape(token), func(name string) string { return name }, "slow", "fast")
+	mustExecute(t, sweepOfLosses, "--submit")
+	link := at["api"] + "/ui#token=" + url.QueryEscape(token)
+	findSweep(t, page, link, "watched-*")
+	all := findFigures(t, page, link+"&group=none", func(name string) string { return name }, "watched-01", "watched-02")
 	if !all[0].Has("nll") || all[0].Verdict == "" {
 		t.Errorf("%+v, want a likelihood and a verdict", all[0])
 	}
-	page.Until(starredNLL)
 	page.Go("about:blank") // so that the coordinator does not wait for it
 }
 
@@ -244,4 +306,5 @@ func TestAHiddenTabGetsTheEndOfATraining(t *testing.T) {
 	page.Until(`document.querySelector(".title .phase").textContent === "finished" && document.querySelector(".verdict p") && /test NLL\d/.test(document.querySelector(".tiles").textContent)`)
 	page.Until(`document.querySelector(".title a[download='report.html']").href.startsWith("blob:") && !document.querySelector("a[href^='v1/']")`)
 	page.Until(`document.querySelector(".title code").textContent === "coordinator ui runs/hidden"`)
+	page.Until(`/the final model/.test(document.querySelector(".landscape").parentElement.innerText) && !document.querySelector(".notes button")`)
 }

@@ -62,7 +62,7 @@ func haveSameFiles(a, b *Outcome) bool {
 	case a.Config.DataStored() || b.Config.DataStored():
 		return slices.EqualFunc(a.Config.DataFiles(), b.Config.DataFiles(), func(x, y experiment.DataFile) bool { return x.Key == y.Key && x.Hash == y.Hash })
 	}
-	return model.SameFiles(a.Config, b.Config)
+	return !a.FilesElsewhere && !b.FilesElsewhere && model.SameFiles(a.Config, b.Config)
 }
 
 func countDistinct(values []string) int {

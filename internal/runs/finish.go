@@ -148,6 +148,7 @@ func (r *run) finish(ctx context.Context) (*Summary, error) {
 		r.info.Ended, r.info.Why = runlog.Stopped, why
 	}
 	endProgress()
+	r.showFinalPicture(trained, learner, ev)
 	r.opts.Events.Phase(runlog.PhaseFigures, 0, 0)
 	if err := r.folder.conclude(ctx, trained, r.info, learner, ev, StoredWeights{Step: r.trainer.Step()}); err != nil {
 		return nil, err

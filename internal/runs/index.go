@@ -143,7 +143,7 @@ type exhibit struct {
 	camera    *report.Camera
 	watch     *progress.Watch // finds problems in the records
 	shared    sharedState     // latest state from a running training
-	model     *modelPicture   // of a finished run without frames; nil before it is begun
+	model     *modelPicture   // of a finished run; nil before it is begun
 }
 
 func (x *exhibit) Close() { x.forgetModel() }
@@ -368,10 +368,10 @@ func (x *exhibit) end(info runlog.RunInfo) []dashboard.Picture {
 			step = *ev.Kept
 		}
 	}
-	if len(x.frames) > 0 || x.camera == nil {
-		return nil // the last frame shows the samples
+	if x.camera == nil {
+		return nil
 	}
-	samples := dashboard.Picture{Step: step}
+	samples := dashboard.Picture{Step: step, Final: true}
 	arrays, _ := datasets.ReadNPZ(x.path(samplesFile)) // without a file, the training's last chains are shown
 	for _, a := range arrays {
 		if rows, ok := a.Data.([]float64); ok && a.Name == "x" {
@@ -380,7 +380,7 @@ func (x *exhibit) end(info runlog.RunInfo) []dashboard.Picture {
 	}
 	x.forgetModel()
 	x.model = takeModel(x.folder, x.camera, samples)
-	if samples.Samples == nil {
+	if samples.Samples == nil || len(x.frames) > 0 { // the last frame stays until there is a landscape
 		return nil
 	}
 	return []dashboard.Picture{samples}

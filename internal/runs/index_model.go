@@ -9,7 +9,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
 
-// modelPicture is a picture of a finished run's model, as its training showed it: the landscape, or the parameters of a model of discrete
+// modelPicture is a picture of a finished run's model, as it was evaluated: the landscape, or the parameters of a model of discrete
 // states. It takes a while, so it is made while the page already has the rest.
 type modelPicture struct {
 	done    chan struct{} // closed when picture is set, or when there will be none
@@ -42,7 +42,7 @@ func takeModel(f folder, c *report.Camera, samples dashboard.Picture) *modelPict
 		}
 		defer func() { _ = run.Close() }() // nothing was written
 		if taken, err := c.Take(run.Trainer); err == nil && (taken.Landscape != nil || len(taken.Charts) > 0) {
-			taken.Step = samples.Step
+			taken.Step, taken.Final = samples.Step, true
 			if samples.Samples != nil {
 				taken.Samples = samples.Samples
 			}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/support/files"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
@@ -98,14 +99,15 @@ func stampsOf(dir string) (out stamps) {
 func readRow(id string, p place, seen stamps, before *keptRow) *keptRow {
 	info, _ := runlog.ReadRunInfo(p.dir) // a new run has no run.json yet
 	row := &keptRow{files: seen, row: rowOf(id, p.dir, info)}
-	d := &dashboard.Details{Sweep: p.sweep}
+	d := &dashboard.Details{Sweep: p.sweep, Stated: listStated(info)}
 	if d.Summary, _ = ReadSummary(p.dir); d.Summary != nil { // A damaged evaluation leaves the other columns.
 		d.Why, row.row.Step = d.Summary.Why, d.Summary.Steps
 	}
 	if before != nil && before.files[2] == seen[2] {
-		d.Settings = before.row.Details.Settings
+		d.Settings, d.Experiment = before.row.Details.Settings, before.row.Details.Experiment
 	} else if text, err := files.ReadText(filepath.Join(p.dir, model.ExperimentFile)); err == nil {
 		d.Settings = report.SettingsMap(text)
+		d.Experiment = &dashboard.Experiment{Dir: p.dir, Config: sync.OnceValues(func() (*experiment.Config, error) { return LoadExperiment(p.dir) })}
 	}
 	if note, err := ReadNote(p.dir); err != nil {
 		d.Note.Text = err.Error()

@@ -69,7 +69,9 @@ func TestAWatchedRunGoesBack(t *testing.T) {
 			t.Error(err)
 		}
 		for _, p := range u.Pictures {
-			frames = append(frames, p.Step)
+			if !p.Final { // That one comes whenever it is ready.
+				frames = append(frames, p.Step)
+			}
 		}
 		return u, frames
 	}

@@ -30,6 +30,8 @@ type Outcome struct {
 	Config  *experiment.Config
 	Records []runlog.Record
 	Stated  []string // the keys that the user has set, at the start or on resuming; nil if they are not known
+
+	FilesElsewhere bool // the paths of its data are of other machines, so that a comparison must not open them
 }
 
 // ReadOutcome reads what a run has written so far. It may still be training.
@@ -46,11 +48,17 @@ func ReadOutcome(dir string) (*Outcome, error) {
 		return nil, err
 	}
 	info, _ := runlog.ReadRunInfo(dir) // There is none before the first cut, and the summary has reported other errors.
-	o.Stated = info.Stated
-	for _, change := range info.Changes {
-		o.Stated = append(o.Stated, change.Key)
-	}
+	o.Stated = listStated(info)
 	return o, nil
+}
+
+// listStated returns [Outcome.Stated].
+func listStated(info runlog.RunInfo) []string {
+	keys := info.Stated
+	for _, change := range info.Changes {
+		keys = append(keys, change.Key)
+	}
+	return keys
 }
 
 // ListRuns returns the folders of the runs of a sweep, and any other folder itself.

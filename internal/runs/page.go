@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
@@ -226,4 +228,20 @@ func (r *run) showPicture() {
 		r.opts.Page.Describe(r.about)
 	}
 	r.camera.Show(r.opts.Page, r.trainer)
+}
+
+// showFinalPicture shows an open page the model that was evaluated.
+func (r *run) showFinalPicture(m *model.Model, l engine.Learner, ev *evaluate.Evaluation) {
+	if !r.opts.Page.Watched() {
+		return
+	}
+	camera := report.NewCamera(m)
+	picture, ok := camera.Picture(l)
+	if !ok {
+		return
+	}
+	if picture.Final = true; ev.Kept != nil {
+		picture.Step = *ev.Kept
+	}
+	r.opts.Page.Picture(picture, 0)
 }

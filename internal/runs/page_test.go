@@ -33,7 +33,7 @@ func TestPageInABrowser(t *testing.T) {
 
 	opts := options(filepath.Join(runs, name))
 	opts.Page = dashboard.NewLive()
-	hub := dashboard.NewHub(dashboard.Join(opts.Page, NewGallery(runs)), evaluate.KeyFigures())
+	hub := dashboard.NewHub(dashboard.Join(opts.Page, NewGallery(runs)), evaluate.KeyFigures(), nil)
 	server := httptest.NewServer(hub.Handler())
 	defer server.Close()
 	defer hub.Close() // first, since it has the connections
@@ -45,13 +45,6 @@ func TestPageInABrowser(t *testing.T) {
 		trained <- err
 	}()
 
-	shot := func(file string) {
-		if dir := os.Getenv("PAGE_SHOTS"); dir != "" {
-			if err := os.WriteFile(filepath.Join(dir, file), page.Shot(), 0o644); err != nil {
-				t.Error(err)
-			}
-		}
-	}
 	page.Screen(1280, 900, false)
 	page.Go(server.URL + dashboard.PagePath + "#edit=" + hub.Key())
 
@@ -72,7 +65,7 @@ func TestPageInABrowser(t *testing.T) {
 	})()`)
 	page.Eval(`window.before = document.querySelector(".tiles").textContent`, nil)
 	page.Until(`document.querySelector(".tiles").textContent !== window.before`)
-	shot("wide-light.png")
+	page.Keep("-wide-light")
 
 	// By keyboard: to the loss, a value read, zoomed in and out.
 	at := `document.activeElement`
@@ -95,15 +88,15 @@ func TestPageInABrowser(t *testing.T) {
 	page.Screen(375, 800, true)
 	page.Until(`document.documentElement.scrollWidth <= 375 && [...document.querySelectorAll(".uplot")].every((e) => e.offsetWidth <= 375)`)
 	page.Until(`getComputedStyle(document.body).backgroundColor === "rgb(21, 23, 29)"`)
-	shot("phone-dark.png")
+	page.Keep("-phone-dark")
 
 	// Two runs in the same charts.
 	page.Screen(1280, 900, true)
 	page.Until(`document.querySelectorAll("#runs input").length === 2`)
 	page.Eval(`document.getElementById("list").open = true; document.querySelector("#runs input:not(:checked)").click()`, nil)
 	page.Until(`document.querySelector("h2").textContent === "2 runs" && document.querySelectorAll(".chart:not([hidden]) .uplot").length >= 4`)
-	page.Until(`["seed", "tempering.rungs", "train.steps"].every((key) => [...document.querySelectorAll(".results td")].some((c) => c.textContent === key))`)
-	shot("two-dark.png")
+	page.Until(`document.querySelectorAll(".results .run").length === 2`)
+	page.Keep("-two-dark")
 	page.Eval(`document.querySelector("#runs .running a").click()`, nil)
 	page.Until(`document.querySelector("h2")?.textContent === ` + "`" + name + "`")
 

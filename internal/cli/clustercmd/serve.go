@@ -21,6 +21,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/cli/process"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/server"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
@@ -48,8 +49,8 @@ type serveFlags struct {
 	logLevel  string
 }
 
-func newServeCommand() *cobra.Command {
-	var f serveFlags
+func newServeCommand(compare dashboard.Comparer) *cobra.Command {
+	f := serveFlags{cfg: server.Config{Compare: compare}}
 	cmd := &cobra.Command{
 		Use:   "serve",
 		Short: "Run a coordinator: experiments, leases, checkpoints and the replay buffer, kept by consensus",

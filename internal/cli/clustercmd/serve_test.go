@@ -20,7 +20,7 @@ func TestSettingsHideWebhooks(t *testing.T) {
 	if f.cfg.Notices, err = f.hooks.targets("", false); err != nil {
 		t.Fatal(err)
 	}
-	cmd := newServeCommand()
+	cmd := newServeCommand(nil)
 	if err := cmd.ParseFlags([]string{"--webhook", f.hooks.webhooks[0], "--webhook-secret-file", secret}); err != nil {
 		t.Fatal(err)
 	}

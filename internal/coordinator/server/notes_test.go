@@ -111,7 +111,7 @@ func TestThePageFoldsASweep(t *testing.T) {
 	if _, err := client.Submit(t.Context(), api.Submit{Name: "moons-01", YAML: "shards: 1", Labels: "kind=toy,sweep=rates"}); err != nil {
 		t.Fatal(err)
 	}
-	runs, err := board{c.Server, &specs{}}.Runs(t.Context())
+	runs, err := board{c.Server, specs{}}.Runs(t.Context())
 	if err != nil || len(runs) != 1 {
 		t.Fatalf("%d runs (%v)", len(runs), err)
 	}

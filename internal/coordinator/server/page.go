@@ -5,8 +5,10 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -19,12 +21,16 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/report"
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/internal/recipes"
 	"github.com/kelvin-ebm/kelvin/pkg/coordinator/api"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // pageHub serves the live page; it starts when the first client watches.
 type pageHub struct {
+	compare dashboard.Comparer
+
 	mu     sync.Mutex
 	hub    *dashboard.Hub
 	closed bool
@@ -37,7 +43,7 @@ func (p *pageHub) of(s *Server) (*dashboard.Hub, error) {
 		return nil, api.Errorf(api.Unavailable, "coordinator %s is shutting down", s.name)
 	}
 	if p.hub == nil {
-		p.hub = dashboard.NewHub(board{s, &specs{}}, evaluate.KeyFigures())
+		p.hub = dashboard.NewHub(board{s, specs{}}, evaluate.KeyFigures(), p.compare)
 	}
 	return p.hub, nil
 }
@@ -53,7 +59,7 @@ func (p *pageHub) close() {
 
 // pageFile returns the page or one of its files. They contain no data of experiments.
 func (c *call) pageFile() (any, error) {
-	if !dashboard.ServeFile(c.w, c.r, c.r.PathValue("file")) {
+	if !dashboard.ServeFile(c.w, c.r, c.r.PathValue("file"), c.listReachable(c.r)...) {
 		return nil, &api.Error{Code: api.NotFound, Message: fmt.Sprintf("no such path %s", c.r.URL.Path), Next: dashboard.PagePath + " is the page"}
 	}
 	return handled{}, nil
@@ -88,6 +94,7 @@ func (c *call) live() (any, error) {
 	if c.r.Header.Get("Authorization") == "" {
 		c.w.Header().Set("Kelvin-Person", url.QueryEscape(c.token.Name))
 	}
+	c.w.Header().Set(coordinatorsHeader, c.listOrigins(ctx).Encode())
 	if err := hub.Stream(c.w, c.r.WithContext(ctx), dashboard.Viewer{Runs: runs, May: c.may, Still: still, Notes: c.token.Scope >= ledger.Operate && c.token.Scope != ledger.Join}); err != nil {
 		c.w.Header().Set("Retry-After", "10")
 		return nil, api.Errorf(api.Unavailable, "%v", err)
@@ -99,25 +106,31 @@ func (c *call) live() (any, error) {
 // id of a run is the name of the experiment.
 type board struct {
 	*Server
-	specs *specs
+	specs specs
 }
 
-// specs has the settings of experiments. Each text is parsed only once.
-type specs struct {
-	texts    map[string]string // by experiment
-	settings map[string]map[string]string
+// specs has the settings of experiments, by name. Each text is parsed only once.
+type specs map[string]parsedSpec
+
+type parsedSpec struct {
+	text, dir  string
+	settings   map[string]string
+	experiment *dashboard.Experiment
 }
 
 // take parses new texts.
-func (s *specs) take(all []ledger.Experiment) {
-	texts, settings := make(map[string]string, len(all)), make(map[string]map[string]string, len(all))
+func (s specs) take(all []ledger.Experiment) {
+	there := make(map[string]bool, len(all))
 	for _, e := range all {
-		texts[e.Name], settings[e.Name] = string(e.Spec), s.settings[e.Name]
-		if settings[e.Name] == nil || s.texts[e.Name] != texts[e.Name] {
-			settings[e.Name] = report.SettingsMap(e.Spec)
+		there[e.Name] = true
+		if known, has := s[e.Name]; has && known.text == string(e.Spec) && known.dir == e.Dir {
+			continue
 		}
+		path, text := filepath.Join(e.Dir, e.Name+".yaml"), string(e.Spec)
+		parse := func() (*experiment.Config, error) { return recipes.Parse(path, []byte(text), nil) }
+		s[e.Name] = parsedSpec{text, e.Dir, report.SettingsMap(e.Spec), &dashboard.Experiment{Config: sync.OnceValues(parse)}}
 	}
-	s.texts, s.settings = texts, settings
+	maps.DeleteFunc(s, func(name string, _ parsedSpec) bool { return !there[name] })
 }
 
 // asked calls the handler of an operation, for an experiment or without one, and returns its result.
@@ -145,7 +158,8 @@ func (b board) Runs(ctx context.Context) (out []dashboard.Run, err error) {
 	}
 	for _, e := range list.Items {
 		row := rowOf(e)
-		row.Details = &dashboard.Details{Why: e.Message, Summary: e.Summary, Settings: b.specs.settings[e.Name], Note: dashboard.Note{Text: e.Note, Tags: e.Tags.List()}}
+		spec := b.specs[e.Name]
+		row.Details = &dashboard.Details{Why: e.Message, Summary: e.Summary, Settings: spec.settings, Experiment: spec.experiment, Note: dashboard.Note{Text: e.Note, Tags: e.Tags.List()}}
 		for key, value := range e.Labels.Map() {
 			if key == api.SweepLabel {
 				row.Details.Sweep = value

@@ -19,6 +19,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/coordinator"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/consensus"
 	"github.com/kelvin-ebm/kelvin/internal/coordinator/ledger"
+	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
 	"github.com/kelvin-ebm/kelvin/internal/replica"
 	"github.com/kelvin-ebm/kelvin/internal/replica/transport"
 )
@@ -55,6 +56,8 @@ type Config struct {
 
 	KeepEnded time.Duration // how long ended experiments are kept, unless they have their own time; 0: for ever
 	Preempt   bool          // running experiments give up replicas for higher priorities, and for owners below their share
+
+	Compare dashboard.Comparer // for the page; nil: its comparisons are empty
 
 	TokenFile string // file for the first token, which the first leader writes; "": admin-token in the data directory
 	Version   string // of the program
@@ -205,6 +208,7 @@ func (c *assembly) open(ctx context.Context) (err error) {
 		Name: cfg.Consensus.Name, Node: c.node, Work: work{drivers, scheduler}, Check: check, owners: c.owners,
 		TokenFile: cfg.TokenFile, Foreign: cfg.NATS.URL != "", Version: cfg.Version, Log: cfg.Log, CertificateExpires: cfg.CertificateExpires,
 		OpenMetrics: cfg.OpenMetrics, People: cfg.People, OwnersOnly: cfg.OwnersOnly, Notices: cfg.Notices, Backups: cfg.Backups, KeepEnded: cfg.KeepEnded, Audit: cfg.Audit, Settings: cfg.Settings, RecentLog: cfg.RecentLog,
+		Compare: cfg.Compare,
 	})
 	return err
 }

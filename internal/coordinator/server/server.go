@@ -47,6 +47,8 @@ type Options struct {
 	People     People // without a provider, there are only tokens
 	OwnersOnly bool   // only its owner or an admin may change an experiment
 
+	Compare dashboard.Comparer // for the page; nil: its comparisons are empty
+
 	Settings  map[string]string // for GET /v1/debug, without secrets
 	RecentLog func() []string   // also for GET /v1/debug; nil for none
 
@@ -121,7 +123,7 @@ func New(o Options) (*Server, error) {
 	var giveUp context.CancelFunc
 	s.overdue, giveUp = context.WithCancel(context.Background())
 	context.AfterFunc(s.ended, func() { time.AfterFunc(closing, giveUp) })
-	s.feed.node = o.Node
+	s.feed.node, s.page.compare = o.Node, o.Compare
 	s.owners, s.challenge = o.owners, rand.Text()
 	s.expires = o.CertificateExpires
 	s.notices, s.backups, s.keepEnded, s.audit = o.Notices, o.Backups, o.KeepEnded, o.Audit
@@ -154,7 +156,9 @@ func (s *Server) handler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		r.Header.Del(consensus.ForwardedBy)
 		r.Header.Del(byOwner)
-		s.serve(w, r)
+		if !s.admitPage(w, r) {
+			s.serve(w, r)
+		}
 	})
 }
 

@@ -2,7 +2,6 @@ package dashboard_test
 
 import (
 	"bytes"
-	"fmt"
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/dashboard"
@@ -35,25 +34,4 @@ func TestTheAddressHasTheWholeView(t *testing.T) {
 	page.Eval(`location.hash`, &view)
 	page.Go(url + dashboard.PagePath + "?again" + view)
 	page.Until(`location.search === "?again" && ` + chosen)
-}
-
-// Of each set of runs with the same data one has a star, and none that is alone with its data. With many runs it is on the screen.
-func TestStarsAreAmongRunsWithTheSameData(t *testing.T) {
-	page := browser.Open(t)
-	url, serve := switchable(t)
-	address, runs := url+dashboard.PagePath+"#", []dashboard.Source{}
-	for i, data := range []string{"alone", "", "moons", "moons", "moons", "moons", "moons", "particles", "particles"} {
-		live, id := dashboard.NewLive(), fmt.Sprint("r", i)
-		var about dashboard.About
-		for k := range 12 {
-			about.Settings = append(about.Settings, dashboard.Setting{Key: fmt.Sprint("model.a_setting_with_a_long_name_", k), Value: id})
-		}
-		live.Begin(dashboard.Run{ID: id, Name: id, Phase: "finished", Details: &dashboard.Details{Summary: judged(float64(i), data)}}, about)
-		runs, address = append(runs, live), address+"&run="+id
-	}
-	serve(dashboard.Join(runs...))
-	page.Screen(1280, 900, false)
-	page.Go(address)
-	const stars = `[...document.querySelectorAll(".results .best")]`
-	page.Until(stars + `.map((e) => e.textContent).join() === "2.000,7.000" && ` + stars + `.every((e) => e.getBoundingClientRect().right < 1280)`)
 }

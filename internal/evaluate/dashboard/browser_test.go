@@ -17,7 +17,7 @@ import (
 // long is a run with so many records that its curves are drawn with their means.
 func long(id, name string) *dashboard.Live {
 	live := dashboard.NewLive()
-	live.Begin(dashboard.Run{ID: id, Name: name, Phase: "running", Steps: 1000}, dashboard.About{})
+	live.Begin(dashboard.Run{ID: id, Name: name, Phase: "running", Steps: 1000, Details: &dashboard.Details{Summary: judged(1, "moons"), Experiment: &dashboard.Experiment{}}}, dashboard.About{})
 	for step := range 400 {
 		live.Record(fmt.Appendf(nil, `{"step":%d,"seconds":%d,"loss":%d}`, step+1, step, 40+step%7))
 	}
@@ -30,7 +30,7 @@ func switchable(t *testing.T) (url string, to func(dashboard.Source) *dashboard.
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { unlocked(hub.Load()).ServeHTTP(w, r) }))
 	t.Cleanup(func() { hub.Load().Close(); server.Close() })
 	return server.URL, func(s dashboard.Source) *dashboard.Hub {
-		now := dashboard.NewHub(s, figures)
+		now := dashboard.NewHub(s, figures, compare)
 		now.AllowNotes(now.Key())
 		if before := hub.Swap(now); before != nil {
 			before.Close()
@@ -240,7 +240,8 @@ func TestPlotsOfSettingsHaveTextsThatFit(t *testing.T) {
 	address, runs := url+dashboard.PagePath+"#", []dashboard.Source{}
 	for i, loss := range []string{"parallel_tempering_cd", "persistent_cd", "contrastive_divergence", "denoising_score_matching", "persistent_cd", "parallel_tempering_cd", "persistent_cd", "sliced_score_matching"} {
 		live, id, nll := dashboard.NewLive(), fmt.Sprint("r", i), float64(i%5)
-		live.Begin(dashboard.Run{ID: id, Name: id, Phase: "finished", Details: &dashboard.Details{Summary: judged(nll, "moons")}}, dashboard.About{Settings: []dashboard.Setting{{Key: "optimizer.lr", Value: fmt.Sprint(1.2345e-4 * float64(i*i*i+1))}, {Key: "loss.kind", Value: loss}, {Key: "tempering.rungs", Value: fmt.Sprint(3 + i)}}})
+		live.Begin(dashboard.Run{ID: id, Name: id, Phase: "finished", Details: &dashboard.Details{Summary: judged(nll, "moons"), Experiment: &dashboard.Experiment{},
+			Settings: map[string]string{"optimizer.lr": fmt.Sprint(1.2345e-4 * float64(i*i*i+1)), "loss.kind": loss, "tempering.rungs": fmt.Sprint(3 + i)}}}, dashboard.About{})
 		runs, address = append(runs, live), address+"&run="+id
 	}
 	serve(dashboard.Join(runs...))

@@ -39,7 +39,7 @@ type told struct {
 // serve offers a source, through a handler of its own where one is given.
 func serve(t testing.TB, source dashboard.Source, handler func(*dashboard.Hub) http.Handler) (*dashboard.Hub, *httptest.Server) {
 	t.Helper()
-	hub := dashboard.NewHub(source, figures)
+	hub := dashboard.NewHub(source, figures, compare)
 	if handler == nil {
 		handler = unlocked
 	}
@@ -318,7 +318,7 @@ func TestThePageIsServedWithAPolicyAndForThisMachineAlone(t *testing.T) {
 }
 
 func TestWatchersThatGoAreForgotten(t *testing.T) {
-	hub := dashboard.NewHub(failing{}, figures)
+	hub := dashboard.NewHub(failing{}, figures, compare)
 	w := httptest.NewRecorder()
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()

@@ -33,6 +33,9 @@ const (
 	kindLast     = "last"     // the server ends with this run
 	kindRun      = "run"      // a row of the list
 	kindGone     = "gone"     // a run is no longer in the list
+	kindColumns  = "columns"  // those of the list
+	kindSweep    = "sweep"    // the comparison of a sweep, whose name stands for the run
+	kindCompared = "compared" // the comparison of the runs that a viewer follows
 	kindAbout    = "about"    // what does not change
 	kindState    = "state"    // the state of a run
 	kindRecord   = "record"   // a record of its metrics
@@ -46,10 +49,14 @@ const (
 type Hub struct {
 	source  Source
 	figures []summary.Figure
+	compare Comparer
 	ended   context.Context
 	end     context.CancelFunc
 	pumped  chan struct{} // closed when the source is no longer asked
 	wake    chan struct{} // gets a value when the source must be asked at once
+
+	unsettled chan struct{} // gets a value when a comparison may have to be made
+	compared  chan struct{} // closed when no more are made aside
 
 	mu       sync.Mutex
 	list     topic
@@ -58,6 +65,9 @@ type Hub struct {
 	news     chan struct{} // closed and replaced when there are new messages
 	watchers int
 	left     chan struct{} // closed when the last viewer has left after the end; nil before
+
+	comparisons map[string]*comparison // that have viewers, by the ids of their runs
+	grouping    uint64                 // rises when runs join or leave comparisons
 
 	key   string // see Key
 	notes bool   // see AllowNotes
@@ -73,12 +83,15 @@ type followed struct {
 	state []byte    // that was sent last
 }
 
-// NewHub starts a hub for a source. Of the summaries of its runs, the page shows the given figures.
-func NewHub(source Source, figures []summary.Figure) *Hub {
+// NewHub starts a hub for a source. Of the summaries of its runs, the page shows the given figures. Without compare its
+// comparisons are empty.
+func NewHub(source Source, figures []summary.Figure, compare Comparer) *Hub {
 	h := &Hub{source: source, figures: figures, key: rand.Text(), pumped: make(chan struct{}), wake: make(chan struct{}, 1), rows: map[string]Run{}, runs: map[string]*followed{}, news: make(chan struct{})}
+	h.compare, h.comparisons, h.unsettled, h.compared = compare, map[string]*comparison{}, make(chan struct{}, 1), make(chan struct{})
 	h.list.put(kindFigures, "", frame(kindFigures, "", encode(figures)), true)
 	h.ended, h.end = context.WithCancel(context.Background())
 	go h.pump()
+	go h.keepComparing()
 	return h
 }
 
@@ -126,6 +139,8 @@ func (h *Hub) pump() {
 		case <-h.wake:
 		case <-h.ended.Done():
 			h.look(context.Background()) // gets the final state
+			<-h.compared
+			h.renewTables(true)
 			h.mu.Lock()
 			for _, f := range h.runs {
 				if f.watch != nil {
@@ -175,9 +190,23 @@ func (h *Hub) look(ctx context.Context) {
 		h.mu.Unlock()
 	}
 	h.mu.Lock()
+	h.announce()
+	h.mu.Unlock()
+	signal(h.unsettled)
+}
+
+// announce wakes the viewers. The caller holds the lock.
+func (h *Hub) announce() {
 	close(h.news)
 	h.news = make(chan struct{})
-	h.mu.Unlock()
+}
+
+// signal puts a value into a channel, unless one is waiting there.
+func signal(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
 }
 
 func (f *followed) next(ctx context.Context, s Source, id string) (u Update, err error) {
@@ -209,12 +238,16 @@ func (h *Hub) tellList(runs []Run, err error) {
 		before, told := h.rows[r.ID]
 		if !reflect.DeepEqual(r, before) { // quick where the details are shared
 			h.rows[r.ID] = r
+			if r.isComparable() != before.isComparable() || r.isComparable() && r.Details.Sweep != before.Details.Sweep {
+				h.grouping++
+			}
 			h.list.put(kindRun, r.ID, frame(kindRun, r.ID, encode(formatRow(r, h.figures))), told) // a new run replaces nothing, which matters if a thousand appear at once
 		}
 	}
 	for id := range h.rows {
 		if !there[id] {
 			delete(h.rows, id)
+			h.grouping++
 			h.list.forget(id)
 			h.list.put(kindGone, id, frame(kindGone, id, nil), true)
 		}

@@ -54,8 +54,7 @@ func TestThePageTakesItsKeyAndKeepsChangesOfOthers(t *testing.T) {
 	testlength.Slow(t)
 	page := browser.Open(t)
 	s := shelfOf(2)
-	s.known, s.files = make(chan struct{}), t.TempDir()
-	close(s.known)
+	s.files = t.TempDir()
 	if err := os.WriteFile(filepath.Join(s.files, "report.html"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}

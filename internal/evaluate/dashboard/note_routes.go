@@ -49,9 +49,6 @@ func (h *Hub) takeNote(w http.ResponseWriter, r *http.Request) {
 		refuse(w, &failure{http.StatusBadRequest, err})
 		return
 	}
-	select {
-	case h.wake <- struct{}{}: // the list has changed
-	default:
-	}
+	signal(h.wake) // the list has changed
 	w.WriteHeader(http.StatusNoContent)
 }

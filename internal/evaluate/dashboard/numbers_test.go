@@ -53,10 +53,10 @@ func TestLengthsOfTimeOnThePage(t *testing.T) {
 // A search finds a value however it is spelled, also as the start of a schedule, and no other value that begins with it.
 func TestTheSearchFindsSettings(t *testing.T) {
 	got := script(t, `import { matching } from "./rows.js";
-const row = (name, lr, steps, labels) => ({ name, phase: "finished", details: { labels, settings: { "optimizer.lr": lr, "train.steps": steps, "tempering.rungs": "6", "model.hidden": "[8, 8]", "sampler.kind": "mala" } } });
+const row = (name, lr, steps, labels) => ({ name, phase: "finished", details: { labels, settings: { "optimizer.lr": lr, "train.steps": steps, "tempering.rungs": "6", "model.hidden": "[8, 8]", "sampler.kind": "mala", seed: name === "x" ? "1" : "2", "data.seed": "1", "loss.kind": name === "y" ? "denoising_score_matching" : "persistent_cd" } } });
 const rows = [row("x", "{kind: cosine, start: 0.01, end: 0.0001}", "300"), row("y", "0.003", "3000", ["team=blue"]), row("z", "0.01", "30")];
-for (const search of ["lr=0.01", "lr=3e-3", "rungs=6", "train.steps=300", "steps = 30", "lr.end=1e-4", "lr=cosine", "hidden=[8, 8]", "hidden=8", "r=0.01", "team=blue", "mala z", "rungs"]) console.log(search, matching(rows, search).map((r) => r.name).join("") || "-");`)
-	want := "lr=0.01 xz\nlr=3e-3 y\nrungs=6 xyz\ntrain.steps=300 x\nsteps = 30 z\nlr.end=1e-4 x\nlr=cosine x\nhidden=[8, 8] xyz\nhidden=8 -\nr=0.01 -\nteam=blue y\nmala z z\nrungs -"
+for (const search of ["lr=0.01", "lr=3e-3", "rungs=6", "train.steps=300", "steps = 30", "lr.end=1e-4", "lr=cosine", "hidden=[8, 8]", "hidden=8", "r=0.01", "team=blue", "mala z", "rungs", "seed=1", "data.seed=1", "denoising", "loss=denoising_score_matching", "optimizer.lr.end=1e-4"]) console.log(search, matching(rows, search).map((r) => r.name).join("") || "-");`)
+	want := "lr=0.01 xz\nlr=3e-3 y\nrungs=6 xyz\ntrain.steps=300 x\nsteps = 30 z\nlr.end=1e-4 x\nlr=cosine x\nhidden=[8, 8] xyz\nhidden=8 -\nr=0.01 -\nteam=blue y\nmala z z\nrungs -\nseed=1 x\ndata.seed=1 xyz\ndenoising y\nloss=denoising_score_matching y\noptimizer.lr.end=1e-4 x"
 	if got != want {
 		t.Errorf("%s\nwant\n%s", got, want)
 	}

@@ -31,11 +31,12 @@ const (
 	NotePath   = "/v1/note" // gives and receives the note about a run
 )
 
-// policy lets the page load only its own files, and run no script inside a text.
-const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+// policy lets the page load only its own files, and run no script inside a text. More sources of connections can be appended.
+const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; connect-src 'self'"
 
 // ServeFile answers with a file of the page: "" is the page itself. It needs no token, since the files contain nothing about runs.
-func ServeFile(w http.ResponseWriter, r *http.Request, name string) bool {
+// others are the origins from which the page may read its stream too.
+func ServeFile(w http.ResponseWriter, r *http.Request, name string, others ...string) bool {
 	if name == "" {
 		name = "index.html"
 	}
@@ -50,7 +51,11 @@ func ServeFile(w http.ResponseWriter, r *http.Request, name string) bool {
 	tag := `"` + hex.EncodeToString(sum[:8]) + `"`
 	h.Set("ETag", tag)
 	h.Set("Cache-Control", "no-cache") // checked each time, but only sent again after an upgrade
-	h.Set("Content-Security-Policy", policy)
+	sources := ""
+	for _, origin := range others {
+		sources += " " + origin + StreamPath
+	}
+	h.Set("Content-Security-Policy", policy+sources)
 	h.Set("Referrer-Policy", "no-referrer")
 	h.Set("X-Content-Type-Options", "nosniff")
 	if r.Header.Get("If-None-Match") == tag {

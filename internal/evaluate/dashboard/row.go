@@ -1,29 +1,34 @@
 package dashboard
 
-import "github.com/kelvin-ebm/kelvin/internal/support/summary"
+import (
+	"github.com/kelvin-ebm/kelvin/internal/support/summary"
+	"github.com/kelvin-ebm/kelvin/pkg/tempering"
+)
 
 // row is a run as the page gets it.
 type row struct {
 	Run
-	Cells map[string]cell `json:"cells,omitempty"` // by the keys of the figures that the run has
+	Cells map[string]string `json:"cells,omitempty"` // the figures that the run has, by their keys, as `coordinator compare` prints them
+	Doubt string            `json:"doubt,omitempty"` // the verdict on the chains of its evaluation, unless that is good
 }
 
-// cell is a figure of a run.
-type cell struct {
-	Text  string `json:"text"`            // as `coordinator compare` prints it
-	Basis string `json:"basis,omitempty"` // see [summary.Run.Basis]
-}
-
-// formatRow adds the texts of a run's figures, and what says against which runs they can be ranked.
+// formatRow adds the texts of a run's results.
 func formatRow(r Run, figures []summary.Figure) row {
-	out := row{Run: r, Cells: map[string]cell{}}
+	out := row{Run: r, Cells: map[string]string{}}
 	if r.Details == nil || r.Details.Summary == nil {
 		return out
 	}
+	run := r.Details.Summary
 	for _, f := range figures {
-		if run := r.Details.Summary; run.Has(f.Key) {
-			out.Cells[f.Key] = cell{run.FormatFigure(f), run.Basis(f)}
+		if run.Has(f.Key) {
+			out.Cells[f.Key] = run.FormatFigure(f)
 		}
+	}
+	switch {
+	case run.Verdict != tempering.StatusMixes.Phrase() && run.Verdict != summary.Exact:
+		out.Doubt = run.Verdict
+	case run.Unmixed:
+		out.Doubt = tempering.StatusDoesNotMix.Phrase()
 	}
 	return out
 }

@@ -39,7 +39,7 @@ func TestASlowConnectionGetsTheWholeStory(t *testing.T) {
 		for i := range 20 {
 			live.Event(dashboard.Event{Text: fmt.Sprintf("event %d of 20", i+1)})
 		}
-		hub := dashboard.NewHub(live, figures)
+		hub := dashboard.NewHub(live, figures, compare)
 		defer hub.Close()
 		ctx, hangUp := context.WithTimeout(t.Context(), 10*time.Minute)
 		defer hangUp()

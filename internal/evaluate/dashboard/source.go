@@ -7,6 +7,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/support/summary"
 )
 
@@ -57,6 +58,16 @@ type Details struct {
 	// Labels were set when the run was submitted, and cannot change. The page shows them as tags.
 	Labels []string `json:"labels,omitempty"`
 	Note
+
+	// Experiment and Stated are for comparisons, in which a run without an experiment has no part.
+	Experiment *Experiment `json:"-"`
+	Stated     []string    `json:"-"` // the keys that the user has set; nil if they are not known
+}
+
+// Experiment is that of a run. A source keeps it while its text stays the same.
+type Experiment struct {
+	Dir    string                             // the folder of the run; "" for a job of a cluster
+	Config func() (*experiment.Config, error) // parses it at the first call
 }
 
 // About has everything that does not change during a run.
@@ -142,6 +153,8 @@ type Picture struct {
 	Samples   *Sample    `json:"samples,omitempty"`
 	Landscape *Landscape `json:"landscape,omitempty"`
 	Charts    []Chart    `json:"charts,omitempty"`
+	// Final says that it shows the model that was evaluated, which may have the weights of an earlier step, or be a blend.
+	Final bool `json:"final,omitempty"`
 }
 
 // Chart shows a model's parameters as images: the couplings of pairs of sites, or the weights of hidden units.

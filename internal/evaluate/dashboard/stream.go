@@ -39,6 +39,8 @@ func (h *Hub) Stream(w http.ResponseWriter, r *http.Request, v Viewer) error {
 		return err
 	}
 	defer leave()
+	tables := &comparing{hub: h, may: v.May, chosen: runs, sent: map[subject][]byte{}}
+	defer tables.leave()
 	header := w.Header()
 	header.Set("Content-Type", "text/event-stream")
 	header.Set("Cache-Control", "no-store")
@@ -74,6 +76,12 @@ func (h *Hub) Stream(w http.ResponseWriter, r *http.Request, v Viewer) error {
 			}
 			if err := write(m.what); err != nil {
 				return nil // it has disconnected, or is too slow
+			}
+			sent = true
+		}
+		for _, m := range tables.unseen() {
+			if err := write(m); err != nil {
+				return nil
 			}
 			sent = true
 		}
@@ -144,10 +152,7 @@ func (h *Hub) enter(runs []string) (leave func(), err error) {
 		}
 		f.users++
 	}
-	select {
-	case h.wake <- struct{}{}: // the source has not been asked about runs without viewers
-	default:
-	}
+	signal(h.wake) // the source has not been asked about runs without viewers
 	return func() {
 		h.mu.Lock()
 		defer h.mu.Unlock()

@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -20,18 +21,12 @@ import (
 
 // shelf is a source with many runs that have ended. It keeps notes, and has one file.
 type shelf struct {
-	dashboard.Source
 	mu    sync.Mutex
 	rows  []dashboard.Run
 	files string
-	known chan struct{} // closed when its runs can be looked at; nil: they cannot
 }
 
-// Watch has nothing of a run until the runs are known.
-func (s *shelf) Watch(ctx context.Context, id string) (dashboard.Watch, error) {
-	if s.known == nil {
-		return s.Source.Watch(ctx, id)
-	}
+func (s *shelf) Watch(_ context.Context, id string) (dashboard.Watch, error) {
 	return &shelfWatch{s, id}, nil
 }
 
@@ -40,13 +35,12 @@ type shelfWatch struct {
 	id string
 }
 
-func (w *shelfWatch) Next(context.Context) (u dashboard.Update, err error) {
-	select {
-	case <-w.known:
-		return dashboard.Update{About: &dashboard.About{Settings: []dashboard.Setting{{Key: "seed", Value: w.id}}}, State: &dashboard.State{Run: dashboard.Run{ID: w.id, Name: w.id, Phase: "finished"}}}, nil
-	default:
-		return u, nil
+func (w *shelfWatch) Next(ctx context.Context) (u dashboard.Update, err error) {
+	rows, _ := w.Runs(ctx)
+	if !slices.ContainsFunc(rows, func(r dashboard.Run) bool { return r.ID == w.id }) {
+		return u, fmt.Errorf("no run %q here", w.id)
 	}
+	return dashboard.Update{About: &dashboard.About{}, State: &dashboard.State{Run: dashboard.Run{ID: w.id, Name: w.id, Phase: "finished"}}}, nil
 }
 
 func (*shelfWatch) Close() {}
@@ -84,10 +78,10 @@ func judged(nll float64, data string) *summary.Run {
 
 // shelfOf has so many runs; the last tenth is a sweep, and every hundredth has failed.
 func shelfOf(n int) *shelf {
-	s := &shelf{Source: begun("one")}
+	s := &shelf{}
 	for i := range n {
 		nll := 1 + float64((i*37)%n)/float64(n)
-		d := &dashboard.Details{Summary: judged(nll, "moons"), Settings: map[string]string{"optimizer.lr": []string{"0.001", "0.01", "0.1"}[i%3], "seed": fmt.Sprint(i)}}
+		d := &dashboard.Details{Summary: judged(nll, "moons"), Experiment: &dashboard.Experiment{}, Settings: map[string]string{"optimizer.lr": []string{"0.001", "0.01", "0.1"}[i%3], "seed": fmt.Sprint(i)}}
 		row := dashboard.Run{ID: fmt.Sprintf("r%d", i), Name: fmt.Sprintf("run %d", i), Phase: "finished", Step: 100, Steps: 100, Started: time.Date(2026, 1, 1, 0, i, 0, 0, time.UTC), Details: d}
 		if i >= n-n/10 {
 			d.Sweep = "rates"
@@ -110,14 +104,13 @@ func TestTheTableOfRuns(t *testing.T) {
 	page := browser.Open(t)
 	url, serve := switchable(t)
 	s := shelfOf(200)
-	s.known = make(chan struct{})
 	serve(s)
 	page.Screen(1280, 900, false)
 	page.Go(url + dashboard.PagePath)
 
-	// A sweep is one row, with the best value; all others are there, the newest first, and the best of all is marked.
+	// A sweep is one row, with its best setting; all others are there, the newest first.
 	page.Until(counted + ` === "200 runs"`)
-	page.Until(tableRows + `[0].textContent.startsWith("rates20 runs") && /best run 1\.0/.test(` + tableRows + `[0].textContent)`)
+	page.Until(tableRows + `[0].textContent.startsWith("rates20 runs") && /best setting 1\.0/.test(` + tableRows + `[0].textContent)`)
 	page.Until(tableRows + `[1].querySelector("a").textContent === "run 179"`)
 
 	// It is searched, sorted and grouped, and the address says how.
@@ -130,7 +123,7 @@ func TestTheTableOfRuns(t *testing.T) {
 	page.Until(counted + ` === "66 of 200 runs"`)
 	search("")
 	page.Eval(`[...document.querySelectorAll("#runs th button")].find((b) => b.textContent.startsWith("test NLL")).click()`, nil)
-	page.Until(tableRows + `[0].querySelector(".best")?.textContent.startsWith("1") && document.querySelector("th[aria-sort=ascending]") !== null`)
+	page.Until(tableRows + `[0].querySelector("[data-key=nll]")?.textContent === "1.000" && document.querySelector("th[aria-sort=ascending]") !== null`)
 	page.Eval(`(() => { const s = document.querySelector(".group select"); s.value = "phase"; s.dispatchEvent(new Event("change")); })()`, nil)
 	page.Until(tableRows + `.length === 2 && /finished198 runs/.test(document.querySelector("#runs tbody").textContent)`)
 
@@ -139,20 +132,18 @@ func TestTheTableOfRuns(t *testing.T) {
 	page.Press("Enter")
 	page.Until(tableRows + `.length > 30 && document.activeElement.getAttribute("aria-expanded") === "true"`)
 
-	// Ticked runs are compared, once their settings are there.
+	// Ticked runs are compared.
 	page.Eval(`for (const t of [...document.querySelectorAll("#runs tr.within input")].slice(0, 2)) t.click()`, nil)
 	page.Until(`document.querySelector(".primary").textContent === "Compare 2 runs"`)
 	page.Eval(`document.querySelector(".primary").click()`, nil)
 	page.Until(`new URLSearchParams(location.hash.slice(1)).getAll("run").length === 2 && document.querySelector("h2").textContent === "2 runs"`)
-	page.Until(`document.querySelector(".results").textContent === "Loading."`)
-	close(s.known)
-	page.Until(`/^Results, and settings that differ.*seed/.test(document.querySelector(".results").textContent)`)
+	page.Until(`/^Each run, and the settings that differ.*seed/.test(document.querySelector(".results").textContent)`)
 	if problems := page.Problems(); len(problems) > 0 {
 		t.Errorf("in the console: %q", problems)
 	}
 }
 
-// Of many settings the table shows as many as fit, those that vary most first. The others can be chosen, and scrolled to.
+// Of many settings the table shows as many as fit, in the server's order. The others can be chosen, and scrolled to.
 func TestTheTableFitsItsColumns(t *testing.T) {
 	page := browser.Open(t)
 	url, serve := switchable(t)

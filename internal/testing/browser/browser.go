@@ -16,6 +16,7 @@ import (
 	"net/url"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"sync"
 	"testing"
@@ -287,6 +288,22 @@ func (p *Page) Go(address string) {
 	p.command(p.session, "Page.navigate", map[string]any{"url": address}, &out)
 	if out.ErrorText != "" {
 		p.t.Fatalf("browser: open %s: %s", address, out.ErrorText)
+	}
+}
+
+// TrustAnyCertificate lets the page open a test's own servers with TLS.
+func (p *Page) TrustAnyCertificate() {
+	p.t.Helper()
+	p.command(p.session, "Security.setIgnoreCertificateErrors", map[string]any{"ignore": true}, nil)
+}
+
+// Keep saves a picture of the page under the test's name and an ending, if PAGE_SHOTS names a folder for them. Call Screen first.
+func (p *Page) Keep(ending string) {
+	p.t.Helper()
+	if dir := os.Getenv("PAGE_SHOTS"); dir != "" {
+		if err := os.WriteFile(filepath.Join(dir, p.t.Name()+ending+".png"), p.Shot(), 0o644); err != nil {
+			p.t.Error(err)
+		}
 	}
 }
 

@@ -15,6 +15,7 @@ const key = kept(() => localStorage, "key"); // for other tabs too; it ends with
 const typed = kept(() => sessionStorage, "token"); // for this tab alone
 
 let tickets = null; // by run, for links to its files; null on a cluster
+let coordinators = [];
 
 // takeKey moves the key from the address into the storage.
 export function takeKey() {
@@ -38,7 +39,24 @@ export function headers() {
 
 // learn reads the headers with which the stream was given or refused.
 export function learn(answered) {
+  if (answered.get("Kelvin-Coordinators")) coordinators = [...new URLSearchParams(answered.get("Kelvin-Coordinators"))].filter(([, origin]) => /^https?:\/\//.test(origin));
   tickets = answered.has("Kelvin-Tickets") ? new URLSearchParams(answered.get("Kelvin-Tickets")) : null;
+}
+
+// others are the other coordinators, as [name, origin], if the last stream has named any.
+export const others = () => coordinators.filter(([, origin]) => origin !== location.origin);
+
+// isAdvertised says whether the page is at an address that its coordinator advertises. If not, as through a tunnel, the others' may be of strangers here.
+const isAdvertised = () => others().length < coordinators.length;
+
+// detours are those of the others whose streams the page may read.
+export const detours = () => (headers().Authorization && isAdvertised() ? others() : []);
+
+// linkTo is the address of this view on another coordinator. It has the token of a link only if that cannot be a stranger.
+export function linkTo(origin) {
+  const view = new URLSearchParams(location.hash.slice(1));
+  if (!isAdvertised() && !origin.startsWith("https:")) view.delete("token");
+  return `${origin}/ui#${view}`;
 }
 
 // onCluster says whether the server is a coordinator, and not a program with runs of this machine.

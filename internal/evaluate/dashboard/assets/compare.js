@@ -1,10 +1,10 @@
-// Several runs next to each other: the settings in which they differ, their results, and their curves laid over each other.
+// Several runs next to each other: the server's comparison, their results, and their curves laid over each other.
 import * as address from "./address.js";
-import { el, swatch } from "./dom.js";
+import { el, replace, swatch } from "./dom.js";
 import { Chart } from "./charts.js";
 import { column, compared, measured, least, span } from "./curves.js";
 import { ordered, theme } from "./colors.js";
-import { ranking } from "./results.js";
+import { rankedRuns, sheet } from "./results.js";
 import { SettingPlots } from "./settings.js";
 import * as tables from "./tables.js";
 
@@ -19,27 +19,35 @@ const kindOf = (run, key) => (ofLoss.includes(key) && run.about?.settings?.find(
 
 export class CompareView {
   constructor(store, ids) {
-    this.runs = () => ids.map((id) => store.runs.get(id)).filter(Boolean);
+    this.chosen = () => ids.map((id) => store.runs.get(id)).filter(Boolean);
+    this.runs = () => this.chosen().filter((r) => r.row);
     this.store = store;
     this.charts = new Map();
     this.plots = new SettingPlots();
     const axis = (value, text) => el("label", {}, el("input", { type: "radio", name: "x", value, checked: value === this.x, onchange: () => address.set({ x: value === "seconds" ? value : null, zoom: null }) }), text);
-    this.table = el("section", { class: "card results" });
+    this.faults = el("div", { class: "verdict bad", role: "status" });
+    this.sheet = el("section", { class: "card sheet-of-settings" }, el("p", { class: "empty" }, "Loading."));
+    this.table = el("section", { class: "card results", hidden: true });
     this.grid = el("div", { class: "grid" });
     this.element = el("div", {}, el("div", { class: "title" }, el("h2", {}, `${ids.length} runs`), el("div", { class: "toggles", role: "radiogroup", "aria-label": "Horizontal axis" }, axis("step", "by step"), axis("seconds", "by time")),
-      this.scale = el("p", { class: "note", hidden: true }, "From the worst run ", [0, 0.25, 0.5, 0.75, 1].map((t) => swatch(ordered(4 * t, 5))), " to the best; grey ones are not ranked. Point at a curve for its name.")),
-      this.table, this.plots.element, this.grid);
+      this.scale = el("p", { class: "note", hidden: true }, "From the worst setting ", [0, 0.25, 0.5, 0.75, 1].map((t) => swatch(ordered(4 * t, 5))), " to the best; grey ones are not ranked. Point at a curve for its name.")),
+      this.faults, this.sheet, this.table, this.plots.element, this.grid);
   }
 
   get x() { return address.get("x") === "seconds" ? "seconds" : "step"; }
 
   update() {
-    const runs = this.runs();
-    this.ranking = ranking(this.store.figures, runs.map((r) => r.row));
-    this.scale.hidden = runs.length <= few || !this.ranking.by;
+    const runs = this.runs(), table = (this.compared = this.store.compared ?? this.compared); // what is drawn stays until the server sends it again
     const names = tables.names(runs), colors = this.colors(runs);
-    tables.comparison(this.table, runs, names, colors, this.ranking);
-    this.plots.update(runs, names, colors, this.ranking);
+    replace(this.faults, this.chosen().filter((r) => r.fault).map((r) => el("p", {}, r.fault)));
+    this.scale.hidden = runs.length <= few || rankedRuns(table).length === 0;
+    this.sheet.hidden = runs.length === 0 && this.faults.hasChildNodes() || runs.length > 0 && !runs.some((r) => r.row.details?.summary);
+    this.table.hidden = !table || runs.length === 0;
+    if (!this.table.hidden) {
+      replace(this.sheet, ...sheet("Settings", table));
+      tables.eachRun(this.table, runs, names, colors, table);
+      this.plots.update(runs, names, colors, table);
+    }
     const keys = new Set(runs.flatMap(measured)), before = this.charts;
     if (keys.size === 0) return; // what is drawn stays until the server sends it again
     this.charts = new Map(compared.filter((key) => keys.has(key)).flatMap((key) => {
@@ -66,11 +74,11 @@ export class CompareView {
     } });
   }
 
-  // colors are those of the runs. Of many it says which are good: the best has the coldest one.
+  // colors are those of the runs. Of many it says which are good: the seeds of the best setting have the coldest one.
   colors(runs) {
-    const { series, muted } = theme(), ranked = this.ranking.rows.map((row) => row.id).reverse();
-    if (runs.length <= few) return runs.map((_, i) => series[i]);
-    if (ranked.length === 0) return runs.map((_, i) => series[i % series.length]);
-    return runs.map((r) => (ranked.includes(r.id) ? ordered(ranked.indexOf(r.id), ranked.length) : muted));
+    const { series, muted } = theme(), ranked = (this.compared?.settings ?? []).filter((s) => s.rank);
+    if (runs.length <= few || ranked.length === 0) return runs.map((_, i) => series[i % series.length]);
+    const colors = new Map(ranked.flatMap((s, i) => (s.runs ?? []).map((id) => [id, ordered(ranked.length - 1 - i, ranked.length)])));
+    return runs.map((r) => colors.get(r.id) ?? muted);
   }
 }

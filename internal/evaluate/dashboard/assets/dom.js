@@ -20,6 +20,9 @@ export function replace(parent, ...children) {
   if (next.innerHTML !== parent.innerHTML) parent.replaceChildren(...next.childNodes);
 }
 
+export const table = (head, rows) => el("div", { class: "scroll" }, el("table", {}, el("thead", {}, el("tr", {}, head.map((h) => el("th", { scope: "col" }, h)))),
+  el("tbody", {}, rows.map((r) => el("tr", {}, r.map((c) => el("td", {}, c)))))));
+
 export const capital = (text) => text[0].toUpperCase() + text.slice(1);
 
 // prose is a text whose parts between back quotes are commands. No line ends within a flag.

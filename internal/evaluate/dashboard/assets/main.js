@@ -1,7 +1,7 @@
 // The page: the table of runs, the runs that are shown, and the connection. The address says which runs are shown, see address.js.
 import * as access from "./access.js";
 import * as address from "./address.js";
-import { capital, el, replace } from "./dom.js";
+import { capital, clock, el, replace } from "./dom.js";
 import { connect } from "./stream.js";
 import { Store } from "./store.js";
 import { CompareView } from "./compare.js";
@@ -11,6 +11,8 @@ import { RunView } from "./run.js";
 const narrow = matchMedia("(max-width: 760px)"); // as in style.css
 const store = new Store(), main = document.getElementById("main"), connection = document.getElementById("connection"), side = document.getElementById("list");
 let view, viewed, hangUp = () => {}, due = 0, asleep = false; // viewed: the runs of the view; asleep: a hidden tab has hung up
+
+let heard; // when the server last sent something
 
 const chosen = () => address.all("run");
 const list = new RunList(store, address.go);
@@ -37,10 +39,10 @@ function begin() {
   const ids = chosen();
   asked = wanted();
   hangUp = connect({ runs: ids, status, on: (kind, run, value) => {
-    if (kind === "begin") store.begin(ids);
+    if (kind === "begin") store.begin(ids, value);
     else if (kind !== "drawn") store.take(kind, run, value);
     if (kind === "replaced") view = null;
-    if (kind === "drawn") guess(ids);
+    if (kind === "drawn") { heard = new Date(); guess(ids); }
     later();
   } });
   later();
@@ -51,8 +53,9 @@ function status(word, text, person) {
   if (word === "lost" && connection.className === "ended") return; // the program has ended, so this is no fault
   connection.className = word;
   connection.textContent = text;
+  later();
   if (person) connection.append(` · ${person} `, el("button", { type: "button", class: "small", onclick: signOut }, "Sign out"));
-  if (word === "ended") { store.ended = true; later(); }
+  if (word === "ended") store.ended = true;
   if (word !== "refused") return;
   view = null;
   store.forget();
@@ -66,7 +69,15 @@ function later() {
   due ||= requestAnimationFrame(() => { due = 0; draw(); });
 }
 
+// markStale says that the figures are old while there is no connection, and links to the same view on the other coordinators.
+function markStale() {
+  const stale = document.getElementById("stale"), links = access.others().flatMap(([name, origin], i) => [i ? ", " : " Open this page on another coordinator: ", el("a", { href: access.linkTo(origin) }, name)]);
+  stale.hidden = connection.className !== "lost" || !heard;
+  if (!stale.hidden) replace(stale, el("b", {}, "Stale: "), `these are the figures of ${clock(heard)}.`, links);
+}
+
 function draw() {
+  markStale();
   if (connection.className === "refused") return; // the form stays until there is another connection
   const ids = chosen(), whole = ids.length === 0 && store.rows.size > 0, before = document.body.classList.contains("whole");
   document.body.classList.toggle("whole", whole);
@@ -81,7 +92,7 @@ function draw() {
     return;
   }
   if (ids.length === 0) {
-    if (!main.querySelector("form")) replace(main, el("p", { class: "empty" }, store.fault || "No run yet. One appears here as soon as it begins: coordinator train FILE, or coordinator submit FILE on a cluster."));
+    if (connection.className === "live" || !main.querySelector("form")) replace(main, el("p", { class: "empty" }, store.fault || "No run yet. One appears here as soon as it begins: coordinator train FILE, or coordinator submit FILE on a cluster."));
     return;
   }
   if (!ids.every((id) => store.runs.has(id))) {

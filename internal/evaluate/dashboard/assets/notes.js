@@ -2,15 +2,18 @@
 import * as access from "./access.js";
 import { el, replace } from "./dom.js";
 
+const drafts = new Map(); // by run, what is typed and not saved: { opened, note, tags }. It outlives the view, which a new connection may replace.
+
 export class NoteView {
   constructor(store, id) {
     this.now = () => store.rows.get(id)?.details ?? {};
-    this.may = () => store.writes;
+    this.may = () => store.writes && !store.ended;
     this.id = id;
     this.element = el("div", { class: "notes" });
   }
 
   update() {
+    if (!this.editing && this.may() && drafts.has(this.id)) this.edit();
     if (this.editing) return;
     const { note, tags = [], labels = [] } = this.now(), may = this.may(), all = [...labels, ...tags];
     this.element.hidden = !may && !note && all.length === 0;
@@ -23,13 +26,14 @@ export class NoteView {
 
   edit() {
     const { note = "", tags = [] } = this.now();
-    const opened = { note, tags };
+    const draft = drafts.get(this.id) ?? { opened: { note, tags }, note, tags: tags.join(", ") }, { opened } = draft;
     this.editing = true;
+    this.element.hidden = false;
     const text = el("textarea", { rows: "3", id: "note" }), labels = el("input", { type: "text", id: "tags", placeholder: "baseline, for the paper" }), problem = el("p", { class: "wrong", role: "alert" });
-    text.value = note;
-    labels.value = tags.join(", ");
-    const done = () => { this.editing = false; this.look = null; this.update(); this.element.querySelector("button")?.focus(); };
-    this.element.replaceChildren(el("form", { class: "card", onkeydown: (e) => { if (e.key === "Escape") done(); }, onsubmit: async (e) => {
+    text.value = draft.note;
+    labels.value = draft.tags;
+    const done = () => { drafts.delete(this.id); this.editing = false; this.look = null; this.update(); this.element.querySelector("button")?.focus(); };
+    this.element.replaceChildren(el("form", { class: "card", oninput: () => drafts.set(this.id, { opened, note: text.value, tags: labels.value }), onkeydown: (e) => { if (e.key === "Escape") done(); }, onsubmit: async (e) => {
       e.preventDefault();
       problem.textContent = await this.keep(opened, { note: text.value, tags: labels.value.split(",").map((t) => t.trim()).filter(Boolean) });
       if (!problem.textContent) done();

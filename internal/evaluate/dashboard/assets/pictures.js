@@ -31,14 +31,15 @@ export class Pictures {
 
   update(run) {
     this.run = run;
-    const all = run.pictures, asked = address.get("picture"), toggled = this.boxes.some((box) => this.show[box.name] !== isShown(box.name));
+    const all = run.film, asked = address.get("picture"), toggled = this.boxes.some((box) => this.show[box.name] !== isShown(box.name));
     for (const box of this.boxes) box.checked = this.show[box.name] = isShown(box.name);
     if (asked !== this.asked) [this.asked, this.at] = [asked, /^\d+$/.test(asked) ? +asked : null];
     this.film.hidden = all.length < 2;
     this.slider.max = String(all.length - 1);
-    const i = this.at === null ? all.length - 1 : Math.max(0, all.findLastIndex((p) => p.step <= this.at));
+    const i = this.at === null ? all.length - 1 : Math.max(0, all.findLastIndex((p) => !p.final && p.step <= this.at));
     this.slider.value = String(i);
-    if (toggled || all[i] !== this.picture || run.about !== this.about) {
+    if (toggled || all[i] !== this.picture || run.about !== this.about || run.state.phase !== this.phase) {
+      this.phase = run.state.phase;
       this.picture = all[i];
       this.about = run.about;
       this.draw();
@@ -46,7 +47,7 @@ export class Pictures {
   }
 
   seek(i) {
-    const all = this.run.pictures;
+    const all = this.run.film;
     this.at = i >= all.length - 1 ? null : all[i].step;
     this.update(this.run);
   }
@@ -63,7 +64,7 @@ export class Pictures {
     this.film_ = setInterval(() => {
       if (!this.film.isConnected) { clearInterval(this.film_); return; } // other runs are shown now
       this.seek(i);
-      if (i++ >= this.run.pictures.length - 1) { clearInterval(this.film_); this.play.textContent = "play"; this.keepStep(); }
+      if (i++ >= this.run.film.length - 1) { clearInterval(this.film_); this.play.textContent = "play"; this.keepStep(); }
     }, 160);
   }
 
@@ -79,7 +80,7 @@ export class Pictures {
       first.append(this.film);
       first.querySelector(".head").append(this.step);
     }
-    this.step.textContent = `step ${number(p.step)}${this.at === null ? "" : " (earlier)"}`;
+    this.step.textContent = p.final ? `the final model, of step ${number(p.step)}` : `step ${number(p.step)}${this.at !== null ? " (earlier)" : this.phase === "running" ? "" : " (during the training)"}`;
     if (p.landscape) this.relief(p);
     if (!this.samples.hidden) this.rows(p);
     if (!this.charts.hidden) drawImages(this.chartBoard, p.charts.map((c) => [c.title, c.image]), this.charts.clientWidth - 32);

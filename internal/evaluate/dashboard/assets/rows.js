@@ -1,6 +1,6 @@
 // What the table of runs shows, without any element: which runs match, in which order, and in which groups.
-import { judging, present, summaryOf, titleOf, valueOf } from "./results.js";
-import { hasSetting, shortener } from "./values.js";
+import { summaryOf, titleOf, valueOf } from "./results.js";
+import { hasSetting, hasValue, shortener } from "./values.js";
 
 const collator = new Intl.Collator("en", { numeric: true, sensitivity: "base" });
 
@@ -20,48 +20,22 @@ export const phaseName = (phase) => (phase === "stopped" ? "stopped early" : pha
 
 export const byName = { key: "name", title: "run", of: (r) => r.name };
 
-// columnsOf are the columns that some rows have, without their settings. Those that are "first" stand before the settings, and those that are "extra"
-// are shown only on request.
-export function columnsOf(figures, rows) {
-  const results = present(figures, rows).map((f) => ({ key: f.key, title: titleOf(f), unit: f.key === "seconds" ? "" : f.unit, figure: true, of: (r) => valueOf(r, f.key),
-    first: judging.includes(f.key) && f.key.endsWith("nll"), extra: ![...judging, "loss", "seconds"].includes(f.key) }));
-  const others = [{ key: "chains", title: "verdict", first: true, of: (r) => summaryOf(r).verdict }, { key: "step", title: "steps", of: (r) => r.step }, { key: "started", title: "began", of: (r) => r.started }];
-  return [byName, { key: "phase", title: "state", of: (r) => phaseName(r.phase) }, ...results, ...others.filter((c) => rows.some((r) => c.of(r) !== undefined))];
-}
+export const byPhase = { key: "phase", title: "state", of: (r) => phaseName(r.phase) };
 
-// setting is the column of a setting, whose key is "s:" and that of the setting.
-function setting(key, rows) {
-  const of = (r) => details(r).settings?.[key];
-  return { key: `s:${key}`, title: key, setting: key, of, write: shortener(rows.map(of)) };
-}
+const others = { chains: { title: "verdict", of: (r) => summaryOf(r).verdict }, step: { title: "steps", of: (r) => r.step }, started: { title: "began", of: (r) => r.started } };
 
-// saysNothing says whether a setting can differ between rows without making them differ: their names, and paths to the same data.
-export const saysNothing = (key, rows) => key === "name" || key === "data.path" && rows.every((r) => summaryOf(r).data && summaryOf(r).data === summaryOf(rows[0]).data);
-
-// Sections of an experiment that say how a run was measured, or follow from others: they are shown after what makes the model.
-const lesser = /^(evaluate|backend|buffer|averaging|train\.(log_every|cut_every|frames))/;
-
-// settingColumns are those of the settings in which runs differ, those that say most about the runs first. Of settings that change together, such as
-// a number of chains and the size of a buffer that follows it, the first one represents all.
-export function settingColumns(rows) {
-  const first = new Map(), keys = new Set(), seen = new Set(), out = [];
-  for (const { settings } of rows.map(details)) {
-    for (const key in settings) if (!first.has(key)) first.set(key, settings[key]); else if (first.get(key) !== settings[key]) keys.add(key);
-  }
-  for (const key of keys) {
-    if (saysNothing(key, rows)) continue;
-    const counts = new Map(), names = new Map();
-    const pattern = rows.map((r) => {
-      const value = details(r).settings?.[key];
-      if (value !== undefined) counts.set(value, (counts.get(value) ?? 0) + 1);
-      if (!names.has(value)) names.set(value, names.size);
-      return names.get(value);
-    }).join();
-    const n = [...counts.values()];
-    out.push({ key, pattern, weight: n.reduce((a, b) => a + b, 0) - Math.max(...n) }); // runs without the usual value
-  }
-  out.sort((a, b) => lesser.test(a.key) - lesser.test(b.key) || b.weight - a.weight || collator.compare(a.key, b.key));
-  return out.filter((c) => !seen.has(c.pattern) && seen.add(c.pattern)).map((c) => setting(c.key, rows));
+// columnsOf makes the columns that the server lists, as far as some rows fill them, or for a setting differ in it. Those that are "extra" are shown only on
+// request.
+export function columnsOf(listed, figures, rows) {
+  return listed.flatMap(({ key, extra }) => {
+    if (key.startsWith("s:")) {
+      const setting = key.slice(2), of = (r) => details(r).settings?.[setting];
+      return rows.some((r) => of(r) !== of(rows[0])) ? { key, extra, title: setting, setting, of, write: shortener(rows.map(of)) } : [];
+    }
+    const f = figures.find((figure) => figure.key === key);
+    const column = f ? { title: titleOf(f), unit: key === "seconds" ? "" : f.unit, figure: true, of: (r) => valueOf(r, key) } : others[key];
+    return rows.some((r) => column?.of(r) !== undefined) ? { key, extra, ...column } : [];
+  });
 }
 
 const texts = new WeakMap(); // of the rows, for searching
@@ -74,11 +48,11 @@ function textOf(row) {
   return texts.get(row);
 }
 
-// hasWord says whether a row has a word of a search: a part of its name, state, tags or note, a setting such as lr=0.01, or a value such as mala.
+// hasWord says whether a row has a word of a search: a part of its name, state, tags or note, a setting such as lr=0.01, or a value such as denoising.
 function hasWord(row, word) {
   const settings = details(row).settings ?? {}, [, key, value] = /^([^=]+)=(.*)$/.exec(word) ?? [];
   if (key) return hasSetting(settings, key, value) || textOf(row).split(/[\s/,;]+/).includes(word);
-  return textOf(row).includes(word) || /^[a-z]/.test(word) && Object.values(settings).includes(word);
+  return textOf(row).includes(word) || hasValue(settings, word);
 }
 
 // matching are the rows that have every word of a search.

@@ -95,12 +95,13 @@ export class RunView {
   sampling(run) {
     const { element, line } = this.levels.sampling, of = run.state.troubles ?? [], recent = run.records.slice(-5).map((r) => r.swap_accept).filter((a) => a?.length);
     const pairs = recent.at(-1)?.map((_, i) => recent.reduce((sum, a) => sum + (a[i] ?? 0), 0) / recent.length);
-    const low = pairs && Math.min(...pairs), trips = run.last("round_trips"), accept = run.last("explorer_accept");
-    element.hidden = !pairs && !accept && of.length === 0;
+    const low = pairs && Math.min(...pairs), trips = run.last("round_trips"), accept = run.last("explorer_accept"), doubt = run.row?.doubt;
+    element.hidden = !pairs && !accept && of.length === 0 && !doubt;
     if (element.hidden) return;
-    const bad = of.length > 0 || low < 0.1;
+    const bad = of.length > 0 || low < 0.1 || Boolean(doubt);
     element.classList.toggle("bad", bad);
-    const says = of.length ? of[0].text.split(/[:;]/)[0]
+    const says = doubt ? `the verdict of the evaluation is “${doubt}”`
+      : of.length ? of[0].text.split(/[:;]/)[0]
       : low < 0.1 ? `two neighbours on the ladder seldom swap (${percent(low)} of the tries)`
       : [pairs && `neighbours on the ladder swap in ${[...new Set([low, Math.max(...pairs)].map(percent))].join(" to ")} of the tries`, trips !== undefined && `${number(trips)} round trips`, !pairs && accept && `${percent(Math.min(...accept))} of the proposals are taken`].filter(Boolean).join(", ");
     replace(line, el("span", { class: "light", title: bad ? "Something is wrong" : "No trouble seen" }), el("b", {}, bad ? "Sampling: trouble" : "Sampling: fine"), el("span", { class: "says" }, prose(says)));

@@ -1,7 +1,7 @@
 // The table of runs. It is the whole page if no run is chosen, and otherwise a narrow list next to the chosen ones.
 import * as address from "./address.js";
 import { Columns } from "./columns.js";
-import { el, number, duration, began, clock } from "./dom.js";
+import { el, replace, number, duration, began, clock } from "./dom.js";
 import * as results from "./results.js";
 import * as rows from "./rows.js";
 
@@ -24,7 +24,7 @@ export class RunList {
     this.head = el("tr");
     this.body = el("tbody");
     this.scroll = el("div", { class: "runs-scroll", onscroll: () => this.follow() }, el("table", { class: "runs", id: "runs" }, el("thead", {}, this.head), this.body));
-    this.element = el("div", { class: "runlist" }, el("div", { class: "tools" }, this.search, el("label", { class: "group" }, "group ", this.by), this.picked.element, this.compare, this.counted), this.scroll);
+    this.element = el("div", { class: "runlist" }, el("div", { class: "tools" }, this.search, el("label", { class: "group" }, "group ", this.by), this.picked.element, this.compare, this.counted), this.scroll, (this.sheets = el("div", { class: "sheets" })));
     new ResizeObserver(() => { if (this.whole) this.update(true, this.chosen); }).observe(this.element);
   }
 
@@ -37,26 +37,28 @@ export class RunList {
     const look = [this.store.listed, whole, room, address.get("search"), address.get("group"), address.get("sort"), address.all("column").join(), [...this.ticked].join("\n"), [...this.open].join("\n"), chosen.join("\n")].join("\0");
     if (look === this.look) return;
     [this.look, this.whole, this.chosen] = [look, whole, chosen];
-    const all = [...this.store.rows.values()], found = rows.matching(all, address.get("search") ?? "");
-    const settings = rows.settingColumns(found), known = this.store.figures, fixed = rows.columnsOf(known, found);
+    const search = address.get("search") ?? "";
+    if (this.search.value !== search) this.search.value = search; // the browser has gone back
+    const all = [...this.store.rows.values()], found = rows.matching(all, search), listed = rows.columnsOf(this.store.columns, this.store.figures, found);
     this.brief = room < 700; // the state is under the name
     this.element.classList.toggle("brief", this.brief);
-    const [name, phase, ...figures] = fixed;
-    const [key, down] = this.order(), every = [name, ...(this.brief ? [] : [phase]), ...figures.filter((c) => c.first), ...settings, ...figures.filter((c) => !c.first)];
+    const [key, down] = this.order(), every = [rows.byName, ...(this.brief ? [] : [rows.byPhase]), ...listed];
     this.every = every;
-    this.columns = whole ? this.picked.of(every, key, room) : [name];
-    const column = [...fixed, ...settings].find((c) => c.key === key);
+    this.columns = whole ? this.picked.of(every, key, room) : [rows.byName];
+    const column = [rows.byName, rows.byPhase, ...listed].find((c) => c.key === key);
     const shown = new Set(found), ordered = column ? rows.sorted(found, column, down) : this.store.order.map((id) => this.store.rows.get(id)).filter((r) => shown.has(r));
     this.heads(key, down);
-    this.groups(settings);
-    const bestOfAll = results.stars(known, found);
-    this.items = rows.grouped(ordered, address.get("group")).flatMap((item) => {
-      if (!item.group) return [{ ...item, best: bestOfAll }];
-      const best = results.stars(known, item.rows); // a group has a best one of its own
-      item.ranking = results.ranking(known, item.rows);
-      if (!key) item.rows = [...new Set([...item.ranking.rows, ...rows.sorted(item.rows, rows.byName, false)])]; // and begins with it
-      return this.open.has(item.group) ? [item, ...item.rows.map((row) => ({ row, best, within: item.group }))] : [item];
+    this.groups(listed.filter((c) => c.setting));
+    const by = address.get("group") ?? "sweep";
+    this.items = rows.grouped(ordered, by).flatMap((item) => {
+      if (!item.group) return [item];
+      item.compared = by === "sweep" ? this.store.sweeps.get(item.group) : undefined;
+      const places = new Map(results.rankedRuns(item.compared).map((id, i) => [id, i])), place = (row) => places.get(row.id) ?? places.size;
+      if (!key) item.rows = rows.sorted(item.rows, rows.byName, false).sort((a, b) => place(a) - place(b));
+      return this.open.has(item.group) ? [item, ...item.rows.map((row) => ({ row, within: item.group }))] : [item];
     });
+    replace(this.sheets, this.items.filter((item) => whole && item.compared && this.open.has(item.group))
+      .map((item) => el("section", { class: "card sheet-of-settings" }, results.sheet(`Settings of ${item.group}`, item.compared))));
     this.widths = [];
     for (const th of this.head.children) th.style.minWidth = "";
     this.draw();
@@ -135,12 +137,11 @@ export class RunList {
   // rowOf is the element of a run or a group. It is made again when it looks different, and keeps the focus.
   rowOf(item) {
     const key = item.group ? `group ${item.group}` : `${item.within ?? ""}\n${item.row.id}`;
-    const marks = item.row ? [...item.best].filter(([, ids]) => ids.has(item.row.id)).map(([c]) => c).join() : "";
-    const look = item.group ? `${item.rows.map((r) => this.store.changed.get(r.id)).join()} ${this.open.has(item.group)} ${item.rows.filter((r) => this.ticked.has(r.id)).length} ${this.chosen.length > 0}`
-      : `${this.store.changed.get(item.row.id)} ${this.ticked.has(item.row.id)} ${this.chosen.includes(item.row.id)} ${marks} ${this.columns.map((c) => c.write?.(c.of(item.row))).join()}`;
+    const look = item.group ? `${item.rows.map((r) => this.store.changed.get(r.id)).join()} ${this.open.has(item.group)} ${item.rows.filter((r) => this.ticked.has(r.id)).length} ${this.chosen.length > 0} ${item.compared?.at}`
+      : `${this.store.changed.get(item.row.id)} ${this.ticked.has(item.row.id)} ${this.chosen.includes(item.row.id)} ${this.columns.map((c) => c.write?.(c.of(item.row))).join()}`;
     const before = this.made.get(key);
     if (before?.look === look) return before.element;
-    const element = item.group ? this.groupRow(item) : this.runRow(item, marks), parts = "a, button, input";
+    const element = item.group ? this.groupRow(item) : this.runRow(item), parts = "a, button, input";
     const place = [...(before?.element.querySelectorAll(parts) ?? [])].indexOf(document.activeElement);
     this.made.set(key, { look, element });
     if (before?.element.isConnected) before.element.replaceWith(element);
@@ -154,40 +155,39 @@ export class RunList {
     else this.choose([...this.ticked]);
   }
 
-  runRow({ row, within }, marks) {
+  runRow({ row, within }) {
     const tick = el("input", { type: "checkbox", checked: this.ticked.has(row.id), "aria-label": `Compare ${row.name}`, onchange: () => this.tick([row.id], tick.checked) });
     const element = el("tr", { class: [phaseClass(row.phase), within ? "within" : ""].join(" "), "aria-current": this.chosen.includes(row.id) ? "true" : undefined }, el("td", { class: "tick" }, tick),
-      this.columns.map((c) => this.cell(c, row, marks.split(",").includes(c.key), within)));
+      this.columns.map((c) => this.cell(c, row, within)));
     return element;
   }
 
-  cell(c, row, isBest, within) {
+  cell(c, row, within) {
     const d = rows.details(row), value = c.of(row);
     switch (c.key) {
       case "name": return el("td", { class: "name" }, el("a", { href: address.href([row.id]), title: row.id }, within === d.sweep ? row.name : rows.fullName(row)), rows.tagsOf(row).map((t) => el("span", { class: "tag" }, t)),
         !this.brief ? (d.note ? el("small", { title: d.note }, d.note) : "") : el("small", {}, [state(row), !this.whole && results.valueOf(row, "nll") !== undefined ? `NLL ${results.textOf(row, "nll")}` : ""].filter(Boolean).join(", ")));
       case "phase": return el("td", { class: "state" }, el("span", { class: `phase ${phaseClass(row.phase)}` }, state(row)), d.why ? el("small", { title: d.why }, d.why.replace(/^(stopped|interrupted):? /, "")) : "");
       case "started": return el("td", { title: clock(value) }, began(value));
-      default: return el("td", { "data-key": c.key, class: isBest ? "best" : "", title: isBest ? "The best of the runs on the same data" : typeof value === "string" ? value : results.missingOf(row, c.key) }, textOf(c, row), isBest ? el("span", { class: "unseen" }, " (best)") : "");
+      default: return el("td", { "data-key": c.key, title: typeof value === "string" ? value : results.missingOf(row, c.key) }, textOf(c, row));
     }
   }
 
-  // groupRow is a group folded into one row: how its runs are, and the values of the best of them.
-  groupRow({ group, rows: of, ranking }) {
+  // groupRow is a group folded into one row: how its runs are, and of a sweep the means of the setting with the first rank, unless the search hides it.
+  groupRow({ group, rows: of, compared }) {
     const open = this.open.has(group), ids = of.map((r) => r.id);
-    const [top] = ranking.rows, has = top !== undefined;
+    const top = compared?.settings?.find((s) => s.rank === 1 && (s.runs ?? []).every((id) => ids.includes(id))), seeds = top ? of.filter((r) => top.runs?.includes(r.id)) : of;
     const tick = el("input", { type: "checkbox", checked: ids.every((id) => this.ticked.has(id)), indeterminate: ids.some((id) => this.ticked.has(id)) && !ids.every((id) => this.ticked.has(id)), "aria-label": `Compare the runs of ${group}`, onchange: () => this.tick(ids, tick.checked) });
     return el("tr", { class: "folded", "aria-current": !open && ids.some((id) => this.chosen.includes(id)) ? "true" : undefined }, el("td", { class: "tick" }, tick), this.columns.map((c) => {
       if (c.key === "name") return el("td", { class: "name" }, el("button", { type: "button", "aria-expanded": String(open), onclick: () => { open ? this.open.delete(group) : this.open.add(group); this.update(this.whole, this.chosen); } }, group), el("small", {}, `${of.length} ${of.length === 1 ? "run" : "runs"}${this.brief ? `, ${rows.phases(of)}` : ""}`));
       if (c.key === "phase") return el("td", { class: "state" }, rows.phases(of));
       if (c.key === "started") return el("td", {}, began(of.map(c.of).filter(Boolean).sort()[0]));
-      if (!has && c.setting) { // there is no best run yet
-        const values = new Set(of.map(c.of));
-        return el("td", {}, values.size === 1 ? textOf(c, of[0]) : el("span", { class: "note" }, `${values.size} values`));
-      }
-      if (!has || c.key === "step") return el("td");
       if (c.key === "seconds") return el("td", {}, duration(of.reduce((sum, r) => sum + (c.of(r) ?? 0), 0)));
-      return el("td", { title: `of ${top.name}, the best run by ${ranking.by.title}` }, c.key === ranking.by.key ? el("span", { class: "note" }, "best run ") : "", textOf(c, top));
+      const title = top && `of ${top.name}, the best setting`;
+      if (c.figure) return el("td", { title }, top && c.key === compared.by ? el("span", { class: "note" }, "best setting ") : "", top?.cells[c.key]);
+      if (!c.setting || seeds.length === 0) return el("td");
+      const values = new Set(seeds.map(c.of));
+      return el("td", { title }, values.size === 1 ? textOf(c, seeds[0]) : el("span", { class: "note" }, `${values.size} values`));
     }));
   }
 }

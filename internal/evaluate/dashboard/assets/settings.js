@@ -1,7 +1,7 @@
-// Which setting matters: for each one in which runs differ, a small plot of the figure that ranks them over its values.
+// Which setting matters: for each one that was varied, a small plot of the figure that ranks them over its values.
 import { capital, el, number, replace } from "./dom.js";
-import { textOf, valueOf } from "./results.js";
-import { differing } from "./tables.js";
+import { rankedRuns, textOf, valueOf } from "./results.js";
+import { valuesOf } from "./tables.js";
 
 const fewest = 6; // runs that are needed to see a pattern
 const most = 8;   // plots
@@ -38,15 +38,16 @@ export class SettingPlots {
     this.element = el("section", { class: "card", hidden: true }, (this.title = el("h3")), this.board);
   }
 
-  update(runs, names, colors, { by, rows }) {
-    const points = runs.map((r, i) => ({ r, name: names[i], color: colors[i], y: valueOf(r.row, by?.key) })).filter((p) => rows.includes(p.r.row));
-    const keys = differing(runs).filter((d) => new Set(d.values).size < runs.length || d.values.every((v) => Number.isFinite(+v)));
+  update(runs, names, colors, compared) {
+    const by = runs[0].store.figures.find((f) => f.key === compared.by), ranked = new Set(rankedRuns(compared));
+    const points = runs.map((r, i) => ({ r, name: names[i], color: colors[i], y: valueOf(r.row, by?.key) })).filter((p) => ranked.has(p.r.id) && p.y !== undefined);
+    const keys = valuesOf(runs, compared.keys).filter((d) => new Set(d.values).size < runs.length || d.values.every((v) => Number.isFinite(+v)));
     this.element.hidden = points.length < fewest || keys.length === 0;
     const look = this.element.hidden ? "" : JSON.stringify([points.map((p) => [p.r.id, p.y, p.color]), keys]);
     if (look === this.look) return;
     this.look = look;
     if (this.element.hidden) return;
-    replace(this.title, `${capital(by.title)} over each setting `, el("span", { class: "unit" }, `${by.unit ? `${by.unit}, ` : ""}lower is better; a line joins the medians`));
+    replace(this.title, `${capital(by.title)} over each setting `, el("span", { class: "unit" }, `${by.unit ? `${by.unit}, ` : ""}${by.higher ? "higher" : "lower"} is better; a line joins the medians`));
     this.board.replaceChildren(...keys.slice(0, most).map((d) => this.plot(d, points, runs, by)));
   }
 

@@ -8,6 +8,9 @@ export class Store {
   rows = new Map();  // of the list, by id
   runs = new Map();  // that are followed, by id
   figures = [];      // that runs can have, in the order of display
+  columns = [{ key: "step" }, { key: "started" }]; // of the list
+  sweeps = new Map(); // their comparisons, by name
+  compared = null;   // the comparison of the runs that are followed
   last = "";         // the run with whose training the server ends
   ended = false;     // whether the server has ended
   fault = "";        // why there is no list
@@ -15,17 +18,20 @@ export class Store {
   writes = false;    // whether the server takes notes from this viewer's token
   changed = new Map(); // by id, at which of them a row changed last
 
-  // begin forgets the followed runs: the server sends all of them again.
-  begin(ids) {
+  // begin forgets the followed runs: the server sends all of them again. Through another coordinator the page can only read.
+  begin(ids, isDetour) {
+    this.isDetour = isDetour;
     this.runs = new Map(ids.map((id) => [id, new Run(id, this)]));
     this.writes = this.ended = false;
     this.last = "";
+    this.compared = null;
   }
 
   // forget drops what the server has sent, which the next token may not see.
   forget() {
     this.rows.clear();
     this.runs.clear();
+    this.sweeps.clear();
     this.listed++;
   }
 
@@ -48,13 +54,16 @@ export class Store {
         this.rows.set(id, value);
         this.changed.set(id, ++this.listed);
         break;
+      case "columns": this.columns = value; this.listed++; break;
+      case "sweep": this.sweeps.set(id, { ...value, at: ++this.listed }); break;
+      case "compared": this.compared = value; break;
       case "last": this.last = value; break;
       case "replaced": if (run) this.runs.set(id, new Run(id, this)); break;
       case "report": if (run) run.report = URL.createObjectURL(new Blob([value], { type: "application/octet-stream" })); break; // for saving only: it is not of this page
       case "gone": this.rows.delete(id); this.listed++; break;
       case "about": if (run) run.about = { ...value, settings: value.settings?.map((s) => ({ key: s.key, value: tidy(s.value) })) }; break;
-      case "state": if (run) run.state = value; break;
-      case "notes": this.writes = value; break;
+      case "state": if (run) run.takeState(value); break;
+      case "notes": this.writes = value && !this.isDetour; break;
       case "fault": (id ? run ?? {} : this).fault = value; break;
       case "record": run?.record(value); break;
       case "event": run?.events.push(value); break;
@@ -78,6 +87,7 @@ function thinned(list, most) {
 
 class Run {
   about = null; state = null; fault = ""; records = []; events = []; pictures = [];
+  final = null;     // the picture of the model that was evaluated
   report = "";      // the address of a copy of it, once the server has ended
   keys = new Set(); // of all records: some are measured seldom
   constructor(id, store) { Object.assign(this, { id, store }); }
@@ -85,6 +95,11 @@ class Run {
   get row() { return this.store.rows.get(this.id); }
   get sweep() { return details(this.row ?? {}).sweep; }
   get fullName() { return fullName({ name: this.name, details: { sweep: this.sweep } }); }
+
+  takeState(state) {
+    if (state.phase === "running" && this.state && this.state.phase !== "running") this.final = null; // it was resumed
+    this.state = state;
+  }
 
   // record takes the next one. A run that went back to a checkpoint repeats steps: their earlier records are dropped.
   record(r) {
@@ -99,10 +114,14 @@ class Run {
 
   // picture takes the next one, or one of an earlier step, which the training has kept in a file meanwhile.
   picture(p) {
+    if (p.final) { this.final = p; return; }
     const at = before(this.pictures, p.step);
     this.pictures.splice(at, this.pictures[at]?.step === p.step ? 1 : 0, p);
     this.pictures = thinned(this.pictures, 120);
   }
+
+  // film has the pictures of the training, and then that of the evaluated model.
+  get film() { return this.final && this.state?.phase !== "running" ? [...this.pictures, this.final] : this.pictures; }
 
   // all records, with the one of the last step where that is not among them.
   get all() {

@@ -1,8 +1,8 @@
 // What is known of runs in words and numbers: figures at the top, members, checkpoints, events, files, settings, and a comparison.
 import { ticket } from "./access.js";
-import { el, replace, number, prose, duration, clock, bytes, swatch, percent } from "./dom.js";
+import { el, replace, number, prose, duration, clock, bytes, swatch, percent, table } from "./dom.js";
 import * as results from "./results.js";
-import { phaseName, saysNothing } from "./rows.js";
+import { phaseName } from "./rows.js";
 import { shortener } from "./values.js";
 
 export const running = (s) => s?.phase === "running";
@@ -22,9 +22,6 @@ export function figures(parent, run) {
     tile(left === undefined ? "time" : "time left", left === undefined ? results.textOf(row, "seconds") : duration(left), rate ? `${rate >= 10 ? number(Math.round(rate)) : +rate.toPrecision(2)} steps/s` : ""),
   );
 }
-
-const table = (head, rows) => el("div", { class: "scroll" }, el("table", {}, el("thead", {}, el("tr", {}, head.map((h) => el("th", { scope: "col" }, h)))),
-  el("tbody", {}, rows.map((r) => el("tr", {}, r.map((c) => el("td", {}, c)))))));
 
 // card fills a card, or hides it if there is nothing to show.
 function card(parent, title, there, content) {
@@ -78,43 +75,30 @@ export function names(runs) {
   return all.map((name, i) => (all.indexOf(name) !== all.lastIndexOf(name) ? `${name} (${i + 1})` : name));
 }
 
-// differing are the settings in which runs differ: { key, values, write }, a value for each run, and a function that shortens it.
-export function differing(runs) {
-  const maps = runs.map((r) => new Map((r.about?.settings ?? []).map((s) => [s.key, s.value]))), rows = runs.map((r) => r.row);
-  return [...new Set(maps.flatMap((m) => [...m.keys()]))].filter((k) => maps.some((m) => m.get(k) !== maps[0].get(k)) && !saysNothing(k, rows)).map((key) => {
-    const values = maps.map((m) => m.get(key) ?? "–");
+// valuesOf are some settings of runs: { key, values, write }, a value for each run, and a function that shortens it.
+export function valuesOf(runs, keys = []) {
+  return keys.map((key) => {
+    const values = runs.map((r) => r.row?.details?.settings?.[key] ?? "–");
     return { key, values, write: shortener(values) };
   });
 }
 
 const sideBySide = 6; // runs that have a column each; more have a line each
 
-// comparison has the results of runs, the best marked, and then the settings in which they differ.
-export function comparison(parent, runs, named, colors, ranking) {
-  if (runs.some((r) => !r.about || !r.state)) {
-    const fault = runs.find((r) => r.fault)?.fault;
-    if (!parent.hasChildNodes() || fault) replace(parent, el("p", { class: "empty" }, fault ?? "Loading."));
-    return;
-  }
-  const rows = runs.map((r) => r.row), known = runs[0].store.figures, stars = results.stars(known, rows), settings = differing(runs);
-  const figure = (f) => {
-    const cell = (row) => {
-      const best = stars.get(f.key)?.has(row?.id);
-      return el("span", { "data-key": f.key, class: best ? "best" : "", title: best ? "The best of the runs on the same data" : results.missingOf(row, f.key) }, results.textOf(row, f.key));
-    };
-    return [el("b", {}, results.titleOf(f), f.unit && f.key !== "seconds" ? el("small", {}, ` ${f.unit}`) : ""), rows.map(cell)];
-  };
-  const verdicts = rows.map((row) => results.summaryOf(row).verdict), figures = results.present(known, rows), leads = (f) => results.judging.includes(f.key);
-  const lines = [...figures.filter(leads).map(figure), ...(verdicts.some(Boolean) ? [[el("b", {}, "verdict"), verdicts.map((v) => el("span", { "data-key": "chains" }, v ?? "–"))]] : []),
-    ["state", runs.map((r) => phaseName(r.state.phase))], ...figures.filter((f) => !leads(f)).map(figure), ["step", runs.map((r) => number(r.state.step))],
-    ...settings.map((s) => [s.key, s.values.map(s.write)])];
+// eachRun has the results of the runs of a comparison, and then the settings in which they differ.
+export function eachRun(parent, runs, named, colors, compared) {
+  const rows = runs.map((r) => r.row), settings = valuesOf(runs, compared.differences);
+  const figures = (keys = []) => keys.flatMap((key) => runs[0].store.figures.filter((f) => f.key === key)).map((f) => [el("b", {}, results.titleOf(f), f.unit && f.key !== "seconds" ? el("small", {}, ` ${f.unit}`) : ""),
+    rows.map((row) => el("span", { "data-key": f.key, title: results.missingOf(row, f.key) }, results.textOf(row, f.key)))]);
+  const verdicts = rows.map((row) => results.summaryOf(row).verdict);
+  const lines = [...figures(compared.figures), ...(verdicts.some(Boolean) ? [[el("b", {}, "verdict"), verdicts.map((v) => el("span", { "data-key": "chains" }, v ?? "–"))]] : []),
+    ["state", rows.map((r) => phaseName(r.phase))], ...figures(compared.lesser), ["step", rows.map((r) => number(r.step))], ...settings.map((s) => [s.key, s.values.map(s.write)])];
   const head = runs.map((r, i) => el("span", { class: "run" }, swatch(colors[i]), named[i]));
-  const title = settings.length ? "Results, and settings that differ" : "Results; these runs have the same settings";
+  const title = settings.length ? "Each run, and the settings that differ" : "Each run";
   if (runs.length <= sideBySide) {
     replace(parent, el("h3", {}, title), table(["", ...head], lines.map(([name, cells]) => [name, ...cells])));
     return;
   }
-  const order = [...new Set([...ranking.rows.map((row) => rows.indexOf(row)), ...rows.keys()])];
-  replace(parent, el("h3", {}, ranking.by ? `${title}, the best by ${ranking.by.title} first` : title),
-    el("div", { class: "tallest", tabindex: "0", role: "region", "aria-label": title }, table(["run", ...lines.map(([name]) => name)], order.map((i) => [head[i], ...lines.map(([, cells]) => cells[i])]))));
+  const order = [...new Set([...results.rankedRuns(compared).map((id) => runs.findIndex((r) => r.id === id)).filter((i) => i >= 0), ...rows.keys()])];
+  replace(parent, el("h3", {}, title), el("div", { class: "tallest", tabindex: "0", role: "region", "aria-label": title }, table(["run", ...lines.map(([name]) => name)], order.map((i) => [head[i], ...lines.map(([, cells]) => cells[i])]))));
 }

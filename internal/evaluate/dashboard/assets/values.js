@@ -25,13 +25,18 @@ function same(value, wanted) {
   return a.length === b.length && a.every((v, i) => v === b[i] || v !== "" && b[i] !== "" && +v === +b[i] || v.endsWith(`/${b[i]}`));
 }
 
-// hasSetting says whether some setting has a key, or ends with it, and a value; "" is any. A schedule has the value of its start and of its kind, and
-// its parts have keys too, as in lr.end.
+// hasSetting says whether some setting has a key and a value; "" is any. A key is also found by its end, unless it is a whole one: seed is not data.seed.
+// A section stands for its kind. A schedule has the value of its start and of its kind, and its parts have keys too, as
+// in lr.end.
 export function hasSetting(settings, key, wanted) {
-  const named = (k) => k === key || k.endsWith(`.${key}`), is = (v) => v !== undefined && (wanted === "" || same(v, wanted));
+  const whole = [key, `${key}.kind`].find((k) => Object.hasOwn(settings, k));
+  const named = (k) => (whole ? k === whole : k.endsWith(`.${key}`)), is = (v) => v !== undefined && (wanted === "" || same(v, wanted));
   return Object.entries(settings).some(([k, value]) => {
     const parts = value[0] === "{" && partsOf(value) || {};
     if (named(k)) return [value, parts.start, parts.kind].some(is);
-    return key.includes(".") && Object.entries(parts).some(([part, v]) => named(`${k}.${part}`) && is(v));
+    return key.includes(".") && Object.entries(parts).some(([part, v]) => (`${k}.${part}` === key || named(`${k}.${part}`)) && is(v));
   });
 }
+
+// hasValue says whether a word is the value of some setting, or a part of a kind: denoising of denoising_score_matching.
+export const hasValue = (settings, word) => /^[a-z]/.test(word) && Object.entries(settings).some(([key, value]) => value === word || key.endsWith(".kind") && value.includes(word));
