@@ -12,7 +12,7 @@ export function figures(parent, run) {
   const s = run.state, row = run.row, rate = results.summaryOf(row).steps_per_second, pace = run.last("steps_per_second");
   const left = pace > 0 && s.steps > s.step && running(s) ? (s.steps - s.step) / pace : undefined;
   const tile = (label, value, note) => el("div", { class: "tile" }, el("dt", {}, label), el("dd", {}, value, note ? el("small", {}, note) : ""));
-  const shown = results.present(run.store.figures, [row]).filter((f) => ["validation_nll", "nll", "mmd2", "loss"].includes(f.key));
+  const shown = results.present(run.store.figures, [row]).filter((f) => ["validation_nll", "nll", "gain", "mmd2", "loss"].includes(f.key));
   replace(parent,
     ...shown.map((f) => {
       const [value, error] = results.textOf(row, f.key).split(" ± ");
