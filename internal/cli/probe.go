@@ -26,6 +26,7 @@ import (
 // probeRequest has the settings of the command probe.
 type probeRequest struct {
 	model, trained, out string
+	generator           string
 	tape                bool
 	rows                bool
 	context             int
@@ -66,6 +67,7 @@ gradients for the weights. Package internal/energy/probes describes the arrays.`
 	r.loading.AddChooseKeys(cmd)
 	f.BoolVar(&r.weights, "weights", false, "compute the gradients for the weights at the batch in POINTS")
 	f.StringArrayVar(&r.terms, "term", nil, "with --weights: the `file` of a loss term; may be repeated")
+	f.StringVar(&r.generator, "generator", "", "with --weights: the `file` of a generator")
 	f.IntVar(&r.classes, "classes", 0, "with --weights: the number of classes of the labels")
 	r.backend.add(cmd)
 	r.backend.addParams(cmd, "those of the .mlir of JAX")
@@ -139,6 +141,9 @@ func (r *probeRequest) values(ctx context.Context, b *backend.Backend, points []
 // gradients returns the values and the gradients for the weights at a batch, computed where a training computes its loss.
 func (r *probeRequest) gradients(b *backend.Backend, batch []datasets.Array) ([]datasets.Array, error) {
 	step, err := probes.ReadStep(r.model, r.backend.params, r.trained, r.terms, batch, r.classes)
+	if err == nil && r.generator != "" {
+		err = step.AddGenerator(r.generator)
+	}
 	if err != nil {
 		return nil, err
 	}

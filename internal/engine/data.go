@@ -49,6 +49,8 @@ type DataConfig struct {
 	LabelDropout float64
 	// DataNoise is the standard deviation of Gaussian noise on the rows.
 	DataNoise float64
+	// SourceRows, [n·dim], are drawn in place of the noise of [losses.Needs.Source]; nil for standard normal noise.
+	SourceRows []float32
 	// Coupling pairs the noise rows of a step with its data rows; nil pairs them in the given order. Several goroutines call it at the same time.
 	Coupling couplings.Coupling
 	// WithinClasses couples only rows with the same label.
@@ -197,12 +199,7 @@ func (t *DataTrainer) prepare(step int) (p prepared) {
 	addNoise(p.x, from*dim, to*dim, t.cfg.DataNoise, rng.New(t.cfg.Seed, rng.DataNoise, uint64(step), uint32(t.cfg.Group)))
 	p.rows = p.x
 	if t.needs.Source {
-		z := rng.New(t.cfg.Seed, rng.Source, uint64(step), uint32(t.cfg.Group))
-		p.source = make([]float32, n*dim)
-		skipNormals(z, from*dim)
-		for i := from * dim; i < to*dim; i++ {
-			p.source[i] = float32(z.Normal())
-		}
+		p.source = t.drawSource(step, from, to)
 		if p.err = t.pair(&p); p.err != nil {
 			return p
 		}
@@ -216,6 +213,23 @@ func (t *DataTrainer) prepare(step int) (p prepared) {
 		}
 	}
 	return p
+}
+
+// drawSource returns the source of a step, [batch·dim], with at least its rows from to to.
+func (t *DataTrainer) drawSource(step, from, to int) []float32 {
+	dim, z := t.cfg.Network.Dim(), rng.New(t.cfg.Seed, rng.Source, uint64(step), uint32(t.cfg.Group))
+	source := make([]float32, t.cfg.Batch*dim)
+	if n := len(t.cfg.SourceRows) / dim; n > 0 {
+		for i := range to {
+			copy(source[i*dim:], t.cfg.SourceRows[int(z.Float64()*float64(n))%n*dim:][:dim])
+		}
+		return source
+	}
+	skipNormals(z, from*dim)
+	for i := from * dim; i < to*dim; i++ {
+		source[i] = float32(z.Normal())
+	}
+	return source
 }
 
 // part returns the data of shard i, with the starts of its chains.

@@ -179,6 +179,8 @@ func (e Evaluator) findGainTrend(ev *Evaluation) lossTrend {
 	switch {
 	case ev.Kept != nil && (*ev.Kept < ev.Step || hasStopped): // Validation has rejected the last weights, or has ended the training.
 		return trendLevel
+	case c.Loss.Kind == "custom" && c.Model.IsField() && c.Train.Patience == 0: // Its loss may rise while the model improves.
+		return trendFalling
 	case g == nil && ev.lossTrend == trendUnknown && c.Train.Patience > 0 && ev.Step < c.Evaluate.Every:
 		return trendFalling // It was cut short before its first check, and the checks will end a longer one in time.
 	case g == nil:

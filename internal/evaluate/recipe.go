@@ -36,6 +36,8 @@ func (e Evaluator) recipe() recipe {
 		return conditionalRecipe{plain}
 	case model.Flow:
 		return flowRecipe{plain}
+	case model.Opaque:
+		return opaqueRecipe{flowRecipe{plain}}
 	}
 	if e.Mixture != nil {
 		return mixtureRecipe{plain}

@@ -24,7 +24,7 @@ func readModel(name string) ([]byte, error) {
 	return files.ReadModel(name)
 }
 
-var keptName = lazyregexp.New(`^(model|term|teacher|start|metadata|buffer)-[0-9a-f]{16}\.`)
+var keptName = lazyregexp.New(`^(model|term|generator|source|teacher|start|metadata|buffer)-[0-9a-f]{16}\.`)
 
 // stored is the prefix of a path if coordinators keep the file. The SHA-256 of its content follows, in hex.
 const stored = "blob:"
@@ -83,10 +83,13 @@ const runWeights = "params.safetensors"
 // The keys of files outside the section model.
 const (
 	teacherKey  = "loss.coupling.teacher" // the weights for the coupling reflow
+	sourceKey   = "loss.source"
 	paramsKey   = "train.params"
 	metadataKey = "train.metadata"
 	bufferKey   = "buffer.file"
 )
+
+const generatorKey = "model.generator"
 
 // namedFiles returns the files that a training needs besides its data, by their keys: those of the model, of the terms of the loss and of
 // the teacher, the first weights and states, and the metadata.
@@ -98,7 +101,7 @@ func (c *Config) namedFiles() map[string]*string {
 	for i := range c.Loss.Terms {
 		files[fmt.Sprintf("loss.terms[%d].path", i)] = &c.Loss.Terms[i].Path
 	}
-	for key, name := range map[string]*string{teacherKey: &c.Loss.Coupling.Teacher, paramsKey: &c.Train.Params, metadataKey: &c.Train.Metadata, bufferKey: &c.Buffer.File} {
+	for key, name := range map[string]*string{teacherKey: &c.Loss.Coupling.Teacher, sourceKey: &c.Loss.Source, paramsKey: &c.Train.Params, metadataKey: &c.Train.Metadata, bufferKey: &c.Buffer.File} {
 		if *name != "" {
 			files[key] = name
 		}
@@ -121,6 +124,10 @@ func (c *Config) keptAs(key string, content []byte) string {
 	switch isMLIR := bytes.HasPrefix(content, []byte("module ")); {
 	case key == teacherKey:
 		form = "teacher-%x.safetensors"
+	case key == sourceKey:
+		form = "source-%x.safetensors"
+	case key == generatorKey:
+		form = pick(isMLIR, "generator-%x.mlir", "generator-%x.onnx")
 	case key == paramsKey:
 		form = "start-%x.safetensors"
 	case key == metadataKey:
@@ -148,7 +155,7 @@ func (c *Config) KeepModel() error {
 	files := map[string][]byte{}
 	for key, name := range c.namedFiles() {
 		content, err := c.ReadFile(*name)
-		if err == nil && strings.HasSuffix(key, ".path") {
+		if err == nil && (strings.HasSuffix(key, ".path") || key == generatorKey) {
 			content, err = imported.Strip(content)
 		}
 		if err != nil {

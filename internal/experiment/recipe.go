@@ -60,6 +60,7 @@ const (
 	Scales   Kind = "scales"   // an energy that corrects a scale mixture of small images with noise
 	Discrete Kind = "discrete" // an energy of bits or categories
 	Flow     Kind = "flow"     // a vector field, which has no energy
+	Opaque   Kind = "opaque"   // a network that only the user's terms and generator call
 
 	Conditional Kind = "conditional" // an energy E(y | x) or a field, for rows with contexts
 )

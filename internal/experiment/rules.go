@@ -44,6 +44,7 @@ func (c *Config) unreadKeys() (unread unreadKeys) {
 	}{
 		{"buffer", c.Loss.StartsAtData(), "not used by " + loss + ", whose chains start at the data; leave out buffer, or use loss.kind: " + plainPCD},
 		{"buffer", !c.Loss.KeepsBuffer(), "not used by " + loss + ", which keeps no chains; leave the section buffer out, or set loss.kind: " + temperedCD},
+		{"sampler tempering", c.Model.Opaque, "not used by a network that is neither an energy nor a field, whose samples model.generator draws: leave the section out"},
 		{"tempering", c.Model.IsField(), "not used by a vector field, which has no energy to temper; leave the section tempering out, or set model.energy: dot"},
 		{"optimizer.beta1 optimizer.beta2 optimizer.epsilon", c.Optimizer.Kind == "sgd", "not read by optimizer.kind: sgd, use adam, adamw or soap, or leave the key out"},
 		{"optimizer.min_drift_ess optimizer.max_kl tempering.reference_scale buffer.init buffer.point buffer.warmup", c.Tempering.OnNoise(),
@@ -110,6 +111,13 @@ func value[T any](p *T) (v T) {
 // validateFit checks loss, model and sampler against each other.
 func (c *Config) validateFit() (errs clashes) {
 	field, s, loss := c.Model.IsField(), c.Sampler, c.Loss.Kind
+	if opaque := c.Model.Opaque; errs.when(opaque && loss != customLoss, "model.opaque: true, and loss.kind: %s calls the network: use loss.kind: custom, or leave out opaque and generator", loss) ||
+		errs.when(opaque && c.Loss.Chains(), "loss.chains: true needs an energy, and the network is none (model.opaque): use terms without negatives") ||
+		errs.when(opaque && c.Data.HasContext(), "data.context: needs an energy or a field, and the network is neither (model.opaque): give the terms labels, or the context as a part of the rows") ||
+		errs.when(opaque && c.Data.Discrete(), "data.states: %s needs an energy, and the network is none (model.opaque): use real, and terms get the same numbers", c.Data.StateKind()) ||
+		errs.when(field && !opaque && c.Loss.Source != "", "loss.source: the sampler and the likelihood of a field start at standard normal noise: use model.opaque: true with model.generator") {
+		return errs
+	}
 	if c.Loss.Validate() == nil {
 		needsField, needsEnergy := false, c.Loss.Chains()
 		if !c.Loss.Chains() {

@@ -170,7 +170,7 @@ func (c *Config) validateUnread() (errs []error) {
 		if !isSection(part.Type()) {
 			continue
 		}
-		whole := unread.why(section) != ""
+		whole := unread.why(section) != "" && section != "sampler" // Every experiment has the defaults of a sampler.
 		keys, index := fields(part.Type())
 		for _, key := range keys {
 			path := join(section, key)

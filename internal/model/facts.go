@@ -53,7 +53,7 @@ func (m *Model) Facts() (*Facts, error) {
 		f.Data = m.facts.Data
 	}
 	f.Data.Checksum = m.RowsSeen()
-	if m.Kind() == Flow {
+	if m.Kind() == Flow || m.Kind() == Opaque {
 		f.labelShares = FieldOf(m).findLabelShares()
 	}
 	return f, m.recipe().storeStatistics(f)

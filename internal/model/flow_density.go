@@ -26,6 +26,8 @@ func FieldOf(m *Model) FieldModel { return FieldModel{m} }
 func (f FieldModel) WhyNoDensity() string {
 	c := f.model.Config
 	switch s := c.Sampler; {
+	case c.Model.Opaque:
+		return WhyOpaque
 	case c.Loss.Teaches() == losses.Descent && cmp.Or(c.Loss.Prediction, "velocity") == "velocity": // With a score or noise it trains a flow.
 		return fmt.Sprintf("loss.kind: %s teaches a field that ends in minima, so it has no density: use flow_matching, or loss.energy_type: dot for an energy", c.Loss.Kind)
 	case !s.IsFlow() || s.TimeInvariant != nil && *s.TimeInvariant:
@@ -83,6 +85,9 @@ func (f FieldModel) SpansSubspace() bool { return f.model.inspect().noteRows(tru
 // DescribeExport returns the field with the weights theta for an export. The error is a clause that says why there is none.
 func (f FieldModel) DescribeExport(theta []float32) (d exporter.Field, err error) {
 	m := f.model
+	if m.Kind() == Opaque {
+		return d, errors.New(WhyOpaque)
+	}
 	if m.Kind() != Flow {
 		return d, errors.New("it is conditional")
 	}

@@ -29,6 +29,9 @@ func WithExportsOf(was, now *experiment.Config) *experiment.Config {
 	}
 	take(&out.Model.Path, was.Model.Path)
 	take(&out.Model.Params, was.Model.Params)
+	if was.Model.Generator != "" && out.Model.Generator != "" {
+		take(&out.Model.Generator, was.Model.Generator)
+	}
 	earlier := exportOf(was).Terms
 	for i, term := range out.Loss.Terms {
 		if path, has := earlier[term.Name]; has && !now.Flagged("loss.terms") {

@@ -19,6 +19,7 @@ type Kind = experiment.Kind
 const (
 	Plain, Table, Noise, Scales = experiment.Plain, experiment.Table, experiment.Noise, experiment.Scales
 	Discrete, Flow, Conditional = experiment.Discrete, experiment.Flow, experiment.Conditional
+	Opaque                      = experiment.Opaque
 )
 
 // Kind returns that of the experiment's recipe. For a model that has only rows, these decide.
@@ -49,6 +50,8 @@ func (m *Model) recipe() recipe {
 		return discreteRecipe{plain, m.Discrete()}
 	case Flow:
 		return flowRecipe{plain}
+	case Opaque:
+		return opaqueRecipe{flowRecipe{plain}}
 	case Conditional:
 		return conditionalRecipe{plain, m.Contexts()}
 	}

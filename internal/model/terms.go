@@ -27,6 +27,9 @@ func (m *Model) addTerms() error {
 			return err
 		}
 		*loss = sum
+		if err := m.addSource(sum); err != nil {
+			return err
+		}
 	}
 	if *loss == nil || !(*loss).Needs(m.Config.Train.Batch, m.Data.Dim).Labels {
 		return nil

@@ -64,6 +64,9 @@ func (d *draft) classify(family experiment.RecipeName) {
 
 // chooseFamily returns the first family that the keys and the rows ask for.
 func (d *draft) chooseFamily() experiment.RecipeName {
+	if d.learnsByTermsAlone() && !d.Data.HasContext() {
+		return Plain
+	}
 	pairwise := d.Model
 	pairwise.Kind = "pairwise"
 	if family := d.chooseForImages(); family != "" {
@@ -165,7 +168,7 @@ func (d *draft) findFaultUnder(family experiment.RecipeName) error {
 // measureFor measures what the defaults of a family follow, or for "" what its choice does.
 func (d *draft) measureFor(family experiment.RecipeName) {
 	m, data, own := d.Model, d.Data, d.in.Own
-	learnsField := (family == Plain || family == Conditional) && (d.Loss.Transports() || m.IsField() && d.Loss.MatchesScores())
+	learnsField := (family == Plain || family == Conditional) && (d.Loss.Transports() || m.IsField() && d.Loss.MatchesScores()) || family == Plain && d.learnsByTermsAlone()
 	d.own, d.hasProgramNetwork = own, own.Network != nil || d.in.Start.OnNoise && (family == Noise || family == Scales)
 	if family != Plain || own.Energy == nil { // Only plain energies and fields follow a program's parts.
 		d.own.Energy = nil

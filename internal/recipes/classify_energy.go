@@ -37,7 +37,7 @@ func (d *draft) classifyEnergy() {
 	isOpen := d.in.Earlier == nil && !d.own.Loop && d.Optimizer.Kind != "sgd" && isReal && !m.HasClasses()
 	switch {
 	case d.isField:
-		d.recipe.Name = Field
+		d.recipe.Name = pick(d.learnsByTermsAlone(), Custom, Field)
 	case d.isStandard && d.layers == denseLayers && isReal:
 		d.recipe.Name = Dense
 	case d.isStandard && d.layers == structuredLayers:

@@ -42,6 +42,7 @@ const (
 	LargeImages experiment.RecipeName = "images"      // a plain energy of images that no mixture suits
 	Plain       experiment.RecipeName = "plain"       // other energies: of bits, of rows that cannot be read, or trained as written
 	Field       experiment.RecipeName = "field"       // flow matching, equilibrium matching and fields of scores
+	Custom      experiment.RecipeName = "custom"      // a field or an opaque network whose whole loss is the user's
 	Table       experiment.RecipeName = "table"       // an MLP that corrects a mixture
 	Conditional experiment.RecipeName = "conditional" // rows with contexts
 	Potts       experiment.RecipeName = "potts"       // aligned sequences
@@ -65,6 +66,7 @@ func recipes() map[experiment.RecipeName]recipe {
 		LargeImages: {(*draft).fillLargeImages, Plain, ofPlain},
 		Plain:       {(*draft).fillPlain, Plain, ofPlain},
 		Field:       {(*draft).fillField, Plain, ofFields},
+		Custom:      {(*draft).fillCustom, Plain, ofCustom},
 		Table:       {(*draft).fillTable, Table, "default of tables"},
 		Conditional: {(*draft).fillConditional, Conditional, ofConditional},
 		Potts:       {(*draft).fillPotts, Potts, "default of alignments"},

@@ -65,12 +65,17 @@ func (d *draft) fillValidation() {
 	if asked := d.Evaluate.Every; asked > 0 { // More frequent checks must not end the training sooner.
 		patience = max(patience, patience*every/asked)
 	}
-	d.fillEarlyStopping(patience, every, min(pick(d.Data.Path == "", drawnForValidation, heldOut), twoDigits(maxValidationRows/float64(s.N))))
+	d.fillEarlyStopping(patience, every, d.chooseValidationShare())
 	if d.Train.Patience > 0 {
 		fill(d, "train.keep_latest", &d.Train.KeepLatest, true)
 		fill(d, "train.all_steps", &d.Train.AllSteps, hasGivenLength(d.Config) && d.HasDefault("train.patience") || isStructured && d.Train.Patience == patience)
 		d.fillCheckScans(checkScans)
 	}
+}
+
+// chooseValidationShare returns the usual default of data.validation_fraction.
+func (d *draft) chooseValidationShare() float64 {
+	return min(pick(d.Data.Path == "", drawnForValidation, heldOut), twoDigits(maxValidationRows/float64(d.rows.N)))
 }
 
 // fillEarlyStopping holds some rows out, and keeps the weights with the best likelihood of these. Its arguments are the defaults of

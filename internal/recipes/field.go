@@ -61,16 +61,23 @@ func (d *draft) fillSpread() {
 
 // refuseFarRows refuses rows that are far from the spread of the noise, and that only a key in their units keeps from being scaled.
 func (d *draft) refuseFarRows(key string) {
+	if j, spread := d.findFarNumber(), d.rows.Spread; j >= 0 {
+		d.faults = append(d.faults, fmt.Errorf("%s: needs the rows in their own units, and a field cannot learn these, since number %d lies around %.3g ± %.2g and its noise around 0 ± 1: "+
+			"use data.standardise: true and write %[1]s for standardised rows, or false to keep the units", key, j+1, spread.Centre[j], spread.Width[j]))
+	}
+}
+
+// findFarNumber returns the first position in the rows that is far from the spread of the noise; −1 for none, or if a key has chosen the units.
+func (d *draft) findFarNumber() int {
 	const farFactor = 10
 	spread := d.rows.Spread
 	if spread == nil || d.rows.Image != nil || !d.HasDefault("data.standardise") {
-		return
+		return -1
 	}
 	for j, width := range spread.Width {
 		if width > farFactor || width > 0 && width < 1.0/farFactor || math.Abs(spread.Centre[j]) > farFactor {
-			d.faults = append(d.faults, fmt.Errorf("%s: needs the rows in their own units, and a field cannot learn these, since number %d lies around %.3g ± %.2g and its noise around 0 ± 1: "+
-				"use data.standardise: true and write %[1]s for standardised rows, or false to keep the units", key, j+1, spread.Centre[j], width))
-			return
+			return j
 		}
 	}
+	return -1
 }

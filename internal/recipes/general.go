@@ -100,7 +100,7 @@ func (d *draft) fillStructure() {
 	d.fillBatch(usualBatch)
 	fill(d, "model.kind", &d.Model.Kind, pick(d.Loss.Transports(), "time_mlp", "mlp"))
 	if d.Model.FromFile() {
-		fill(d, "model.energy", &d.Model.Energy, pick(d.Loss.Transports(), "none", "own"))
+		fill(d, "model.energy", &d.Model.Energy, pick(d.Loss.Transports() || d.Model.Opaque, "none", "own"))
 	}
 	if !d.Model.IsField() {
 		d.fillLadder()

@@ -25,6 +25,8 @@ func settleRecipe(c *experiment.Config) {
 		r.Kind = experiment.Discrete
 	case c.Tempering.OnNoise():
 		r.Kind = experiment.Noise
+	case c.Model.Opaque:
+		r.Kind = experiment.Opaque
 	case isField || built.Network == nil && c.Model.IsField():
 		r.Kind = experiment.Flow
 	case built.Network != nil || !c.Loss.Chains():

@@ -36,6 +36,8 @@ type Config struct {
 	Terms []TermConfig `yaml:"terms,omitempty"`
 	// WithChains lets the kind custom keep tempered chains, for terms that take negatives.
 	WithChains bool `yaml:"chains,omitempty"`
+	// Source is the file of a second set of rows for the terms of the kind custom.
+	Source string `yaml:"source,omitempty"`
 
 	HessianMethod   string `yaml:"hessian_method,omitempty"`   // score_matching: exact or hutchinson
 	NProbes         *int   `yaml:"n_probes,omitempty"`         // score_matching with hutchinson

@@ -204,6 +204,7 @@ func builtIn() []Kind {
 		{onlyTerms, "A loss that is wholly written in PyTorch or JAX, such as noise-contrastive estimation: its terms, and nothing else.",
 			"Σ weight·term", "the user's own", []KindParam{
 				{Key: "chains", Doc: "keep tempered chains, for terms that take negatives; kelvin.train sets it if one does", Default: "false"},
+				{Key: "source", Doc: "a second set of rows, in the shape and the units of the data, of which terms get a random batch at every step: a safetensors file with one array, or in Python the array; a run keeps a copy", Default: "none"},
 			}, Traits{New: Config.makeZero}},
 	})
 }

@@ -37,7 +37,7 @@ type Needs struct {
 	// Energy, Field and Hidden request Model.Energy, Model.Field and Model.Hidden. If none of them is set, the loss works with an energy or
 	// a field.
 	Energy, Field, Hidden bool
-	// Source requests Batch.Source: draws of N(0, I), paired with the rows by the configured coupling.
+	// Source requests Batch.Source: draws of N(0, I) or of loss.source, paired with the rows by the configured coupling.
 	Source bool
 	// Draws are the random arrays of a step, in the order of Batch.Draws.
 	Draws []Draw

@@ -63,6 +63,9 @@ func (c Config) checkTerms(f *faults) {
 	if len(c.Terms) == 0 && c.Kind == onlyTerms {
 		f.add("terms", "missing, and they are the whole loss of kind %s: want at least one", c.Kind)
 	}
+	if c.Source != "" && c.WithChains {
+		f.add("source", "does not work with chains: use terms that take either a source or negatives")
+	}
 	for i, t := range c.Terms {
 		key := fmt.Sprintf("terms[%d]", i)
 		switch {

@@ -79,6 +79,9 @@ type Config struct {
 	Params string   `yaml:"params,omitempty"`      // jax: the file of the first weights
 	Frozen []string `yaml:"frozen,flow,omitempty"` // onnx: parameters that are not trained
 
+	Opaque    bool   `yaml:"opaque,omitempty"`    // onnx, jax: only the weights of the file are used
+	Generator string `yaml:"generator,omitempty"` // with Opaque: the file of a function from noise to rows
+
 	Of       string   `yaml:"of,omitempty"`       // interaction: the kind of the energy; its own options are in this section too
 	SigmaW   *float64 `yaml:"sigma_w,omitempty"`  // interaction
 	Strength *float64 `yaml:"strength,omitempty"` // interaction

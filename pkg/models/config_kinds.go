@@ -150,9 +150,9 @@ func (c Config) makeRBM(in Input) (Network, error) {
 	return bits, nil
 }
 
-// IsField reports whether the section names a field, not an energy.
+// IsField reports whether the section names a field or an opaque network, not an energy.
 func (c Config) IsField() bool {
-	return c.traits().Field && (c.Energy == "" || c.Energy == "none") || c.FromFile() && c.Energy == "none"
+	return c.traits().Field && (c.Energy == "" || c.Energy == "none") || c.FromFile() && (c.Energy == "none" || c.Opaque)
 }
 
 // makeField checks the options that all fields share and builds the field, or the energy that the option `energy` computes from it.
@@ -277,6 +277,8 @@ func fromFile(dim, base, classes KindParam, more ...KindParam) []KindParam {
 		{Key: "path", Doc: "the file, from the folder of the experiment; a run keeps a copy"},
 	}, append(more,
 		KindParam{Key: "frozen", Doc: "parameters that keep their values from the file, by name; encoder.* means all that begin with encoder. A file from another exporter than Kelvin's needs this key, with [] for none", Default: "none"},
+		KindParam{Key: "opaque", Doc: "the network is neither an energy nor a field: only the weights of the file are used, by the terms of loss.kind: custom. kelvin.train finds this out", Default: "false"},
+		KindParam{Key: "generator", Doc: "with opaque, the file of the function that draws the samples, or in Python that function. It gets standard normal noise in the shape of the rows, or rows of loss.source", Default: "none"},
 		classes, transformParam, boundsParam, periodicParam, subspaceParam, blendParam, normaliseParam,
 		KindParam{Key: "energy", Doc: "own: the file gives the energy; none: it gives a field; dot (or mean), l2: a field f, from which the energy x·f(x, 0) or −½|f(x, 0)|² is computed", Default: "none if the loss learns a field, else own"},
 	)...)
@@ -293,6 +295,11 @@ func (c Config) checkFile() error {
 	}
 	if known := append([]string{ownEnergy, "none"}, FieldEnergies()...); c.Energy != "" && !slices.Contains(known, c.Energy) {
 		f.add("energy", "%q, want one of %s", c.Energy, strings.Join(known, ", "))
+	} else if c.Opaque && c.Energy != "" && c.Energy != "none" {
+		f.add("energy", "%s, and an opaque network has none: leave out energy, or opaque and generator", c.Energy)
+	}
+	if c.Generator != "" && !c.Opaque {
+		f.add("generator", "needs opaque: true, since energies and fields have their samplers: set that, or leave it out")
 	}
 	return f.err()
 }
@@ -305,6 +312,9 @@ func (c *Config) Files() map[string]*string {
 	}
 	if c.FromFile() && c.Params != "" {
 		out["params"] = &c.Params
+	}
+	if c.FromFile() && c.Generator != "" {
+		out["generator"] = &c.Generator
 	}
 	return out
 }
@@ -346,6 +356,9 @@ func (c Config) makeFromFile(in Input) (Network, error) {
 	if err := m.Freeze(c.Frozen); err != nil {
 		return nil, fmt.Errorf("frozen: %w", err)
 	}
+	if c.Opaque {
+		return newOpaqueNetwork(m, in.Dim, or(c.NumClasses, in.Classes)), nil
+	}
 	if m.Categories() && (in.Sites == nil || in.Sites.Space.Binary()) {
 		return nil, inFile(errors.New("it takes whole numbers, which are categories here: use data.states: categorical, or a model of floating-point numbers"))
 	}
@@ -379,7 +392,7 @@ func (c Config) makeFromFile(in Input) (Network, error) {
 		}
 		return networkOr(NewEqMEnergy(field, c.Energy))
 	case isField:
-		return nil, inFile(errors.New("it gives as many numbers as a state has, a field, but an energy is needed: use a loss that learns fields, or model.energy: dot"))
+		return nil, inFile(errors.New("it gives as many numbers as a state has, a field, but an energy is needed: use a loss that learns fields, model.energy: none with loss.kind: custom, or model.energy: dot"))
 	}
 	return n, nil
 }

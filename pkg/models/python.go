@@ -72,14 +72,17 @@ func FromPython(m *imported.Model, dim, classes int) (Network, error) {
 
 // newPython takes the shape of a state and the parameters from a file.
 func newPython(m *imported.Model, dim int, roles []imported.Role) (p python, err error) {
-	p = python{model: m, dim: dim, roles: roles}
-	if p.state, err = stateShape(m.StateShape(), dim, m.Categories()); err != nil {
-		return p, err
-	}
+	p = python{model: m, dim: dim, roles: roles, params: paramsOfFile(m)}
+	p.state, err = stateShape(m.StateShape(), dim, m.Categories())
+	return p, err
+}
+
+// paramsOfFile returns parameters that start at their values in the file.
+func paramsOfFile(m *imported.Model) (params []Param) {
 	for _, w := range m.Params() {
-		p.params = append(p.params, Param{Name: w.Name, Shape: w.Shape, Init: func([]int, *Stream) []float64 { return w.First() }})
+		params = append(params, Param{Name: w.Name, Shape: w.Shape, Init: func([]int, *Stream) []float64 { return w.First() }})
 	}
-	return p, nil
+	return params
 }
 
 // resultsOfRow builds the model for two batch sizes, and returns how many numbers it gives for a state: 1 or dim.

@@ -46,9 +46,11 @@ func (at Examples) batch(conditional bool) []datasets.Array {
 	if conditional {
 		labels = at.Labels
 	}
+	others := slices.Concat(at.X[n/2*at.Dim:], at.X[:n/2*at.Dim])
 	batch := []datasets.Array{
 		{Name: arrayStates, Shape: []int{n, at.Dim}, Data: at.X},
-		{Name: arrayNegatives, Shape: []int{n, at.Dim}, Data: slices.Concat(at.X[n/2*at.Dim:], at.X[:n/2*at.Dim])},
+		{Name: arrayNegatives, Shape: []int{n, at.Dim}, Data: others},
+		{Name: arraySource, Shape: []int{n, at.Dim}, Data: others},
 		{Name: arrayCotangent, Shape: []int{n, 1}, Data: slices.Repeat([]float64{1}, n)},
 		{Name: arrayTimes, Shape: []int{n}, Data: times},
 		{Name: arrayLabels, Shape: []int{n}, Data: labels},
@@ -107,6 +109,9 @@ func CompareExports(ctx context.Context, was, now Export, at Examples) (differen
 	defer func() { err = errors.Join(err, b.Close()) }()
 	c := comparison{backend: b, at: at, networks: [2]*exported{earlier, later}}
 	c.initial, c.perturbed = sharedWeights(earlier, later)
+	if was.Section.Opaque {
+		return c.ofOpaque(was, now)
+	}
 	if differences, err = c.ofNetworks(); err != nil || differences != nil {
 		return differences, err
 	}
@@ -140,6 +145,10 @@ func readExport(e Export, at Examples) (_ *exported, err error) {
 	classes := 0
 	if e.Section.NumClasses != nil {
 		classes = *e.Section.NumClasses
+	}
+	if e.Section.Opaque {
+		step := &Step{model: m, classes: classes}
+		return &exported{Step: step}, step.setBatch(at.batch(false))
 	}
 	step, err := newStep(m, at.batch(classes > 0), classes)
 	return &exported{step, bytes.Contains(content, []byte(powerIterationMark))}, err
@@ -263,6 +272,32 @@ func (c comparison) ofNetworks() ([]Difference, error) {
 		return nil, fmt.Errorf("%w: with the same weights its results differ by %.3g, where %.3g is typical", ErrOtherNetwork, distance, size)
 	}
 	return []Difference{{wholeModel, text}}, nil
+}
+
+// ofOpaque compares the terms and the generators of networks that are not called themselves.
+func (c comparison) ofOpaque(was, now Export) ([]Difference, error) {
+	differences, err := c.ofTerms(was, now)
+	if err != nil || was.Section.Generator == "" || now.Section.Generator == "" {
+		return differences, err
+	}
+	var objectives [2]objective
+	for i, e := range []Export{was, now} {
+		content, err := e.Read(e.Section.Generator)
+		if err == nil {
+			objectives[i], err = c.networks[i].readGenerator(content)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	found, err := c.both(objectives, c.perturbed)
+	if err != nil {
+		return nil, err
+	}
+	if text := c.difference(found); text != "" {
+		differences = append(differences, Difference{"the generator", text})
+	}
+	return differences, nil
 }
 
 // ofTerms compares the terms that both exports have.

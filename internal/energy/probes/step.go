@@ -33,6 +33,7 @@ const (
 	arrayDirection  = "direction"   // like x, the factors of the gradient for x
 	arrayTermLabels = "term_labels" // [n]
 	arrayNegatives  = "negatives"   // like x
+	arraySource     = "source"      // like x
 )
 
 // arrayOfRole names the array that an input of the network gets.
@@ -89,7 +90,9 @@ func ReadStep(path, firstPath, trainedPath string, termPaths []string, batch []d
 	for i, p := range m.Params() {
 		s.weights[p.Name] = backend.To32(weights[i])
 	}
-	s.objectives = []objective{{"network", s.network}}
+	if hasArray(batch, arrayCotangent) {
+		s.objectives = []objective{{"network", s.network}}
+	}
 	if hasArray(batch, arrayDirection) {
 		s.objectives = append(s.objectives, objective{"score", s.score})
 	}
@@ -113,7 +116,10 @@ func newStep(m *imported.Model, batch []datasets.Array, classes int) (*Step, err
 	if err != nil {
 		return nil, err
 	}
-	needed := []string{arrayCotangent}
+	var needed []string
+	if hasArray(batch, arrayDirection) {
+		needed = []string{arrayCotangent}
+	}
 	for _, role := range roles {
 		needed = append(needed, arrayOfRole[role])
 	}
@@ -164,7 +170,7 @@ func (s *Step) Params() []models.Param {
 
 // Gradients computes these objectives in float32, and returns the arrays NAME.value and NAME.gradient.PARAMETER of each:
 //
-//	network   the value is f(x), and the gradient that of Σ cotangent·f(x)
+//	network   only with a cotangent: the value is f(x), and the gradient that of Σ cotangent·f(x)
 //	score     only with a direction: the value is g = ∂(Σ cotangent·f)/∂x, and the gradient that of Σ direction·g
 //	term0, …  the value of a loss term, and its gradient
 func (s *Step) Gradients(b *backend.Backend) ([]datasets.Array, error) {
@@ -235,17 +241,48 @@ func (s *Step) readTerm(name string, content []byte, classes int) (objective, er
 	if err != nil {
 		return objective{}, err
 	}
+	return s.objectiveOf(name, term), nil
+}
+
+// AddGenerator adds the objective generator for the file of one. Its values are the rows that it makes of x.
+func (s *Step) AddGenerator(path string) error {
+	content, err := files.ReadModel(path)
+	if err != nil {
+		return err
+	}
+	generator, err := s.readGenerator(content)
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	s.objectives = append(s.objectives, generator)
+	return nil
+}
+
+func (s *Step) readGenerator(content []byte) (objective, error) {
+	generator, err := terms.ReadGenerator(content, s, s.model.Fixed(), s.classes, s.rows)
+	if err != nil {
+		return objective{}, err
+	}
+	rows := s.objectiveOf("generator", generator.Term)
+	return objective{rows.name, func(n programs.Nodes, weights []*graph.Node) (values, scalar *graph.Node) {
+		values, _ = rows.build(n, weights)
+		return values, graph.MulScalar(graph.ReduceAllSum(weights[0]), 0) // Its gradient is never needed.
+	}}, nil
+}
+
+// objectiveOf returns the objective of a term or a generator, and adds its random arrays to the batch.
+func (s *Step) objectiveOf(name string, term *terms.Term) objective {
 	for _, d := range term.Draws(s.rows) {
 		s.addDraw(d)
 	}
 	return objective{name, func(n programs.Nodes, weights []*graph.Node) (values, scalar *graph.Node) {
-		in := losses.Batch{X: n[arrayStates], Labels: graph.ConvertDType(n[arrayTermLabels], dtypes.Int32), Negatives: n[arrayNegatives], Contexts: n[arrayContexts]}
+		in := losses.Batch{X: n[arrayStates], Labels: graph.ConvertDType(n[arrayTermLabels], dtypes.Int32), Negatives: n[arrayNegatives], Source: n[arraySource], Contexts: n[arrayContexts]}
 		for _, d := range term.Draws(s.rows) {
 			in.Draws = append(in.Draws, n[d.Name])
 		}
 		value := term.Build(in, weights)
-		return value, value
-	}}, nil
+		return value, graph.ReduceAllSum(value)
+	}}
 }
 
 // addDraw adds a random array of a term to the batch, unless that has one of its name. Its numbers are always the same.
@@ -253,14 +290,7 @@ func (s *Step) addDraw(d losses.Draw) {
 	if slices.Contains(s.names, d.Name) {
 		return
 	}
-	stream, values := rng.New(0, rng.LossDraws, 0, 0), make([]float32, d.Dims[0]*d.Dims[1])
-	for i := range values {
-		if d.Uniform {
-			values[i] = float32(stream.Float64())
-		} else {
-			values[i] = float32(stream.Normal())
-		}
-	}
+	values := terms.DrawOnHost(d, rng.New(0, rng.LossDraws, 0, 0))
 	s.batch, s.names = append(s.batch, programs.Brought(d.Name, values, d.Dims...)), append(s.names, d.Name)
 }
 

@@ -37,6 +37,7 @@ func (s *Sum) Needs(batch, dim int) losses.Needs {
 	for _, t := range s.Terms {
 		needs.Scalars = append(needs.Scalars, losses.Setting{Name: partPrefix + t.Name, At: t.Weight})
 		needs.Labels = needs.Labels || t.readsLabels()
+		needs.Source = needs.Source || t.ReadsSource()
 		needs.Draws = append(needs.Draws, t.Draws(batch)...)
 	}
 	return needs

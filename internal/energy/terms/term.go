@@ -7,6 +7,7 @@
 //	labels     their classes, [batch]
 //	negatives  the model's samples in that step, in the shape of x
 //	context    the contexts of the rows, and of their negatives, as a conditional network gets them
+//	source     as many random rows of loss.source, in the shape of x
 //	normal_N   new standard normal numbers at every step, [batch, N]
 //	uniform_N  the same, uniform in (0, 1)
 package terms
@@ -38,6 +39,7 @@ const (
 	inputLabels    = "labels"
 	inputNegatives = "negatives"
 	inputContext   = "context"
+	inputSource    = "source"
 )
 
 // randomInput matches the name of an input with random numbers.
@@ -53,6 +55,8 @@ type Term struct {
 	state   []int // shape of one row of x; for categories with the one-hot axis
 	weights []int // for each parameter of graph, its index among those of the network
 	classes int
+
+	givesRows bool // it is a [Generator]
 }
 
 // Fixed has the arrays of a network that are not trained: buffers and frozen parameters.
@@ -70,6 +74,15 @@ func FixedOf(network models.Network) Fixed {
 // contextDim numbers, 0 without contexts. The term is built once for a batch of the given size, so that errors in the file are
 // found before a training starts.
 func Read(content []byte, network models.Network, fixed Fixed, classes, contextDim, batch int) (*Term, error) {
+	t, err := bound(content, network, fixed, classes, contextDim)
+	if err != nil {
+		return nil, err
+	}
+	return t, t.probe(network, contextDim, batch)
+}
+
+// bound is [Read] without the trial.
+func bound(content []byte, network models.Network, fixed Fixed, classes, contextDim int) (*Term, error) {
 	m, prefix, err := parse(content, network, fixed)
 	if err != nil {
 		return nil, err
@@ -81,10 +94,7 @@ func Read(content []byte, network models.Network, fixed Fixed, classes, contextD
 	if contextDim == 0 && slices.Contains(t.inputs, inputContext) {
 		return nil, errors.New("it takes a context, and the data have none: give data.context, or context= in Python")
 	}
-	if err := t.bind(network.Params(), fixed, prefix); err != nil {
-		return nil, err
-	}
-	return t, t.probe(network, contextDim, batch)
+	return t, t.bind(network.Params(), fixed, prefix)
 }
 
 // TakesNegatives reports whether the negatives are an input of the file of a term for a network. The error is one of [Read].
@@ -98,6 +108,9 @@ func (t *Term) readsLabels() bool { return slices.Contains(t.inputs, inputLabels
 
 // ReadsNegatives reports whether the negatives are an input of the term.
 func (t *Term) ReadsNegatives() bool { return slices.Contains(t.inputs, inputNegatives) }
+
+// ReadsSource reports whether rows of loss.source are an input of the term.
+func (t *Term) ReadsSource() bool { return slices.Contains(t.inputs, inputSource) }
 
 // Draws returns the random arrays of the term for a batch, in the order of its inputs and under their names.
 func (t *Term) Draws(batch int) (draws []losses.Draw) {
@@ -134,10 +147,10 @@ func parse(content []byte, network models.Network, fixed Fixed) (m *imported.Mod
 // checkInputs checks the names of the inputs, and finds the shape in which the term takes states of dim numbers.
 func (t *Term) checkInputs(dim int) error {
 	unknown := func(name string) bool {
-		return name != inputLabels && name != inputNegatives && name != inputContext && !randomInput.MatchString(name)
+		return name != inputLabels && name != inputNegatives && name != inputContext && name != inputSource && !randomInput.MatchString(name)
 	}
 	if len(t.inputs) == 0 || t.inputs[0] != inputRows || slices.ContainsFunc(t.inputs[1:], unknown) {
-		return fmt.Errorf("its inputs are [%s], want x, and after it any of labels, negatives, context, normal_N and uniform_N", strings.Join(t.inputs, ", "))
+		return fmt.Errorf("its inputs are [%s], want x, and after it any of labels, negatives, context, source, normal_N and uniform_N", strings.Join(t.inputs, ", "))
 	}
 	t.state = t.graph.StateShape()
 	size := models.Param{Shape: t.state}.Size()
@@ -191,7 +204,7 @@ func (t *Term) probe(network models.Network, contextDim, batch int) (err error) 
 	labels := graph.Parameter(g, inputLabels, shapes.Make(dtypes.Int32, batch))
 	theta := graph.Parameter(g, "theta", shapes.Make(dtypes.Float32, models.NumParams(network)))
 	contexts := graph.Parameter(g, inputContext, shapes.Make(dtypes.Float32, batch, max(1, contextDim)))
-	in := losses.Batch{X: x, Labels: labels, Negatives: x, Contexts: contexts}
+	in := losses.Batch{X: x, Labels: labels, Negatives: x, Source: x, Contexts: contexts}
 	for _, d := range t.Draws(batch) {
 		in.Draws = append(in.Draws, graph.Parameter(g, d.Name, shapes.Make(dtypes.Float32, d.Dims...)))
 	}
@@ -199,7 +212,7 @@ func (t *Term) probe(network models.Network, contextDim, batch int) (err error) 
 	return nil
 }
 
-// Build builds the term, a scalar, from the weights of the network and a batch whose Draws are those of [Term.Draws]. Inputs that it does
+// Build builds the term, a scalar, or the rows of a generator, from the weights of the network and a batch whose Draws are those of [Term.Draws]. Inputs that it does
 // not read may be nil. Like graph functions, it panics on errors.
 func (t *Term) Build(batch losses.Batch, weights []*graph.Node) *graph.Node {
 	states := func(rows *graph.Node) imported.Argument {
@@ -215,6 +228,8 @@ func (t *Term) Build(batch losses.Batch, weights []*graph.Node) *graph.Node {
 			in[i] = imported.Argument{Node: batch.Labels, Labels: t.classes}
 		case inputNegatives:
 			in[i] = states(batch.Negatives)
+		case inputSource:
+			in[i] = states(batch.Source)
 		case inputContext:
 			in[i].Node = batch.Contexts
 		default:
@@ -226,6 +241,12 @@ func (t *Term) Build(batch losses.Batch, weights []*graph.Node) *graph.Node {
 		own[i] = weights[at]
 	}
 	value := t.graph.Build(in, own)
+	if want := batch.X.Shape().Dimensions; t.givesRows {
+		if got := value.Shape(); got.Size() != want[0]*want[1] || got.Rank() == 0 || got.Dimensions[0] != want[0] {
+			panic(fmt.Errorf("it gives %v numbers, want %v: a row for each row of its input", got.Dimensions, want))
+		}
+		return graph.Reshape(value, want...)
+	}
 	if value.Shape().Size() != 1 {
 		panic(fmt.Errorf("it gives %v numbers, want one: take the mean over the rows", value.Shape().Dimensions))
 	}

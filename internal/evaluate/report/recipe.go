@@ -26,7 +26,7 @@ func (r Reporter) recipe() recipe {
 		return discreteRecipe{plain}
 	case model.Conditional:
 		return conditionalRecipe{plain}
-	case model.Flow:
+	case model.Flow, model.Opaque:
 		return flowRecipe{plain}
 	}
 	return plain

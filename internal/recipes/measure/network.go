@@ -231,3 +231,13 @@ func (p *prober) measureSteepness(uniform bool) float64 {
 		return flat.Steepness(e, rows, points)
 	}, "steepness", uniform, rows)
 }
+
+// StopsGradients reports whether a term of the loss does. The model reports files that cannot be read.
+func StopsGradients(c *experiment.Config) bool {
+	for _, term := range c.Loss.Terms {
+		if content, err := c.ReadFile(term.Path); err == nil && imported.StopsGradients(content) {
+			return true
+		}
+	}
+	return false
+}

@@ -26,6 +26,7 @@ var (
 	noise       = recipe{"noise levels", "one energy for the rows at all levels of Gaussian noise, which are the rungs of its ladder"}
 	scales      = recipe{"scale mixture", "Gaussians of many contrasts that a small network refines, with early stopping on held-out rows"}
 	flow        = recipe{"flow", "a vector field that moves noise to data"}
+	opaque      = recipe{"custom loss", "a network that only the terms of the loss and the generator call"}
 	conditional = recipe{"conditional model", "a network that gives the distribution of the rows for each context"}
 	plain       = recipe{"plain energy", "a network whose output is the energy"}
 )
@@ -35,7 +36,7 @@ func recipeOf(cfg *experiment.Config) recipe {
 	if cfg.Data.Aligned() && cfg.Model.Kind == "pairwise" {
 		return potts
 	}
-	return map[model.Kind]recipe{model.Plain: plain, model.Table: table, model.Noise: noise, model.Scales: scales, model.Discrete: discrete, model.Flow: flow, model.Conditional: conditional}[cfg.Recipe().Kind]
+	return map[model.Kind]recipe{model.Plain: plain, model.Table: table, model.Noise: noise, model.Scales: scales, model.Discrete: discrete, model.Flow: flow, model.Opaque: opaque, model.Conditional: conditional}[cfg.Recipe().Kind]
 }
 
 // summary returns [Choice.Summary].

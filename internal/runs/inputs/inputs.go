@@ -78,7 +78,7 @@ func (s *Set) addExperiment(cfg *experiment.Config, of string) {
 	for _, file := range cfg.DataFiles() {
 		s.add(file.At, of)
 	}
-	names := []string{cfg.Train.Params, cfg.Train.Metadata, cfg.Buffer.File}
+	names := []string{cfg.Train.Params, cfg.Train.Metadata, cfg.Buffer.File, cfg.Loss.Source}
 	for _, name := range cfg.Model.Files() {
 		names = append(names, *name)
 	}

@@ -168,6 +168,9 @@ func (m *Model) checkEnergy() error {
 	if m.run == nil {
 		return nil
 	}
+	if m.isOpaque() {
+		return failed(NoEnergy, "", "%s has no energy: %s", m.name, model.WhyOpaque)
+	}
 	if _, isEnergy := m.run.Parts.Network.(models.Energy); !isEnergy {
 		return failed(NoEnergy, "", "%v", engine.ErrNoEnergy)
 	}

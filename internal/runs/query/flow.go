@@ -22,6 +22,8 @@ import (
 
 func (m *Model) isField() bool { return m.run != nil && m.run.Parts.Field() != nil }
 
+func (m *Model) isOpaque() bool { return m.run != nil && m.run.Parts.Kind() == model.Opaque }
+
 // needsDivergence reports whether only the divergence of a field can answer a request, as opposed to an energy.
 func (m *Model) needsDivergence(r ScoreRequest) bool {
 	return m.isField() && (r.LogProb || r.Contexts != nil || model.EnergyOfField(m.run.Parts) == nil)
@@ -146,6 +148,8 @@ func (m *Model) flowSolver() (*flowdensity.Solver, error) {
 // checkFlowStarts refuses starts in other units than a flow takes: standard normal noise, or rows of the data if it is reversed.
 func (m *Model) checkFlowStarts(starts Starts) error {
 	switch isReversed := model.IsReversed(m.run.Parts); {
+	case m.isOpaque() && starts.Named == StartsData:
+		return invalid(InvalidOption, "starts", "%s, but model.generator takes standard normal noise, or rows like those of loss.source: give these", StartsData)
 	case isReversed && starts.Rows == nil:
 		return invalid(InvalidOption, "", "sampler.reverse: true maps rows to their noise: give the rows as %s", Option("starts"))
 	case m.run.Parts.Config.Sampler.IsFlow() && starts.Named == StartsData:
@@ -190,7 +194,7 @@ type FlowPath struct {
 
 // DescribeFlow returns the ordinary equation of a vector field that a flow follows; nil for other models.
 func (m *Model) DescribeFlow() *FlowPath {
-	if !m.isField() {
+	if !m.isField() || m.isOpaque() {
 		return nil
 	}
 	sampler := model.SamplerOf(m.run.Parts).WithDefaults()

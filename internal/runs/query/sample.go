@@ -215,6 +215,10 @@ func (m *Model) drawOptions(r SampleRequest) (o model.DrawOptions, err error) {
 	_, shortRun := parts.Sampler().ChainScans(step)
 	noise := parts.Noise.Levels != nil
 	switch {
+	case m.isOpaque() && cfg.Model.Generator == "":
+		return o, failed(NoDensity, "", "%s has %v", m.name, model.ErrNoGenerator)
+	case m.isOpaque() && (r.Burn != nil || r.Gap != 0 || r.AlongPastModels):
+		return o, invalid(InvalidOption, "", "%s, %s, %s: work only with chains, and %s is sampled by its generator: leave them out", Option("burn"), Option("gap"), Option("path"), m.name)
 	case shortRun && r.Gap != 0:
 		return o, invalid(InvalidOption, "gap", "%s is a short-run model, whose samples each have their own chain of %s scans: leave it out", m.name, Option("burn"))
 	case cfg.Sampler.IsFlow() && r.Burn != nil:

@@ -50,6 +50,8 @@ func (m *Model) sampleFromPoints(ctx context.Context, r SampleRequest, o model.D
 	switch s := m.run.Parts.Config.Sampler; {
 	case model.IsReversed(m.run.Parts):
 		verdict = "the rows are the standard normal noise that the flow maps to the given rows"
+	case m.isOpaque():
+		verdict = "the rows are what model.generator makes of the starts"
 	case s.IsFlow():
 		verdict = "the starts were taken as standard normal noise, and the rows are its image under the flow"
 	case s.Deterministic():
