@@ -493,6 +493,80 @@ def _with_all_arguments() -> dict[Any, Callable[..., Any]]:
     return dict(replacements) | {F.avg_pool2d: pooling(F.avg_pool2d, 2), F.avg_pool3d: pooling(F.avg_pool3d, 3)}
 
 
+# Lets a loss term take a share of its batch, as in int(0.25 * len(x)).
+
+
+class _FixedShare(BaseException):
+    """int() would make a constant of a size; the argument has the globals of its caller. The exporter would catch an Exception."""
+
+
+class _LikeInt(type):
+    def __instancecheck__(cls, value: Any) -> bool:
+        return isinstance(value, int)
+
+    def __call__(cls, *args: Any, **kwargs: Any) -> Any:
+        torch = sys.modules["torch"]
+        return torch.sym_int(args[0]) if args and isinstance(args[0], torch.SymFloat) else int(*args, **kwargs)
+
+
+def _with_variable_shares(export: Callable[[], Any]) -> Any:
+    """The result of an export. Whenever a module rounds a multiple of a size, it begins again with another int() in that module."""
+    import torch
+
+    own = torch.SymFloat.__int__
+
+    def rounded(size: Any) -> Any:
+        caller = sys._getframe(1)
+        if "int" in caller.f_globals or caller.f_code.co_filename.startswith(os.path.dirname(torch.__file__) + os.sep):
+            return own(size)
+        raise _FixedShare(caller.f_globals)
+
+    with contextlib.ExitStack() as stack:
+        stack.enter_context(mock.patch.object(torch.SymFloat, "__int__", rounded))
+        while True:
+            try:
+                return export()
+            except _FixedShare as found:
+                found.args[0]["int"] = _LikeInt("int", (int,), {})
+                stack.callback(found.args[0].pop, "int")
+
+
+# Lets an export contain forward derivatives.
+
+
+def _tangents_by_gradients() -> contextlib.AbstractContextManager[Any]:
+    """A context in which torch.func.jvp takes two gradients, since the exporter cannot follow dual tensors. The first one is linear in its
+    seed, so its own gradient for that seed multiplies by the Jacobian. Its values are not needed, and Kelvin does not compute them."""
+    import torch
+    from torch._functorch import eager_transforms
+    from torch.utils import _pytree
+
+    own = eager_transforms._jvp_with_argnums
+
+    def gradients(outputs: list[Any], inputs: list[Any], seeds: list[Any]) -> list[Any]:
+        used = [i for i, y in enumerate(outputs) if y.requires_grad]
+        found: Any = [None] * len(inputs)
+        if used:
+            found = torch.autograd.grad([outputs[i] for i in used], inputs, [seeds[i] for i in used], create_graph=True, allow_unused=True)
+        return [torch.zeros_like(x) if slope is None else slope for x, slope in zip(inputs, found)]
+
+    def jvp(func: Callable[..., Any], primals: Any, tangents: Any, argnums: Any, *, strict: bool = False, has_aux: bool = False) -> Any:
+        if argnums is not None:  # jacfwd, within vmap
+            return own(func, primals, tangents, argnums, strict=strict, has_aux=has_aux)
+        leaves, structure = _pytree.tree_flatten(primals)
+        with torch.enable_grad():
+            leaves = [x.clone() if x.requires_grad else x.clone().requires_grad_() for x in leaves]
+            result = func(*_pytree.tree_unflatten(leaves, structure))
+            out, *aux = result if has_aux else (result,)
+            outputs, structure = _pytree.tree_flatten(out)
+            seeds = [torch.zeros_like(y).requires_grad_() for y in outputs]
+            slopes = gradients(gradients(outputs, leaves, seeds), seeds, _pytree.tree_leaves(tangents))
+        results = (out, _pytree.tree_unflatten(slopes, structure), *aux)
+        return results if torch.is_grad_enabled() else _pytree.tree_map_only(torch.Tensor, lambda y: y.detach(), results)
+
+    return mock.patch.object(eager_transforms, "_jvp_with_argnums", jvp)
+
+
 # Unpacks the constants of a run's base, scaling and transform.
 
 
@@ -1803,6 +1877,7 @@ def _exported(model: Any, example: tuple[Any, ...], train: bool, rowwise: bool, 
     with contextlib.ExitStack() as stack:
         stack.enter_context(in_eval_mode(model))
         stack.enter_context(mock.patch.object(torch.distributions.Distribution, "_validate_args", False))  # the exporter does not know them
+        stack.enter_context(_tangents_by_gradients())
         trial = None
         with contextlib.suppress(Exception):  # a matrix may be singular at the example, which the replacements below do not notice
             trial = _trial(model, example)
@@ -1813,8 +1888,12 @@ def _exported(model: Any, example: tuple[Any, ...], train: bool, rowwise: bool, 
         written, custom, differentiates = trial or _trial(model, example)
         custom = custom if train else set()
         call = _faithful_call(model, train, written, custom, iterations)
+
+        def attempt() -> Any:
+            return program_of(_traced(model, call, example) if differentiates or custom else call)
+
         try:
-            program = program_of(_traced(model, call, example) if differentiates or custom else call)
+            program = attempt() if rowwise else _with_variable_shares(attempt)
         except Exception:
             with mock.patch.object(model, "_call_impl", call):
                 line = _line_that_fixes_the_batch(model, example) if train else None

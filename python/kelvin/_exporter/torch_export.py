@@ -16,6 +16,8 @@ from .spectral_norms import PowerIteration, SPECTRAL_VERSION, _find_power_iterat
 from .torch_functions import _replaced
 from .torch_gradients import _faithful_call, _trial
 from .torch_modules import borrowed, group_names, has_other_floats, in_eval_mode, preserved, tensors_of
+from .torch_shares import _with_variable_shares
+from .torch_tangents import _tangents_by_gradients
 
 
 def _traced(model: Any, call: Callable[..., Any], example: tuple[Any, ...]) -> Callable[..., Any]:
@@ -169,6 +171,7 @@ def _exported(model: Any, example: tuple[Any, ...], train: bool, rowwise: bool, 
     with contextlib.ExitStack() as stack:
         stack.enter_context(in_eval_mode(model))
         stack.enter_context(mock.patch.object(torch.distributions.Distribution, "_validate_args", False))  # the exporter does not know them
+        stack.enter_context(_tangents_by_gradients())
         trial = None
         with contextlib.suppress(Exception):  # a matrix may be singular at the example, which the replacements below do not notice
             trial = _trial(model, example)
@@ -179,8 +182,12 @@ def _exported(model: Any, example: tuple[Any, ...], train: bool, rowwise: bool, 
         written, custom, differentiates = trial or _trial(model, example)
         custom = custom if train else set()
         call = _faithful_call(model, train, written, custom, iterations)
+
+        def attempt() -> Any:
+            return program_of(_traced(model, call, example) if differentiates or custom else call)
+
         try:
-            program = program_of(_traced(model, call, example) if differentiates or custom else call)
+            program = attempt() if rowwise else _with_variable_shares(attempt)
         except Exception:
             with mock.patch.object(model, "_call_impl", call):
                 line = _line_that_fixes_the_batch(model, example) if train else None
