@@ -44,6 +44,8 @@ class WholeEnergy(_WholeModel):
     """E(x) [n] of states x [n, ...] in the units of the data. On the path noise, sigma is a noise level or one for each state, by default
     that of the target rung."""
 
+    prediction_type = "energy"  # The samplers of TorchEBM 0.9 take a module without it for a velocity.
+
     def __init__(self, network: Any, constants: dict[str, np.ndarray], recipe: Recipe):
         super().__init__(network, constants)
         self._recipe = recipe
@@ -51,6 +53,12 @@ class WholeEnergy(_WholeModel):
 
     def forward(self, x: Any, sigma: Any = None) -> Any:
         return self._evaluate(lambda constants, network, x: self._recipe.energy(torch, constants, network, x, sigma, self._encoding), x)
+
+    def gradient(self, x: Any, model_kwargs: dict[str, Any] | None = None) -> Any:
+        """∇E(x), like x, for the samplers of TorchEBM that hold a model. model_kwargs are the further arguments of forward."""
+        with torch.enable_grad():
+            x = x.detach().requires_grad_()
+            return torch.autograd.grad(self(x, **(model_kwargs or {})).sum(), x)[0]
 
     def _encoding(self, sites: tuple[int, ...], values: int) -> _inputs.Encoding:
         if sites not in self._encodings:
