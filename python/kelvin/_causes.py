@@ -43,6 +43,11 @@ def _in_torch(library: Torch, objective: Objective, weights: Weights, batch: Bat
             kwargs, name = kwargs or {}, getattr(function, "__name__", "")
             if name == "register_hook":
                 seen.append(f"a gradient hook (register_hook), which an export cannot keep; {write_out}")
+            if name == "layer_norm" and not values and torch.autograd.forward_ad._current_level >= 0:
+                seen.append(
+                    "a gradient through the jvp of layer_norm, where PyTorch holds the mean and the variance fixed; "
+                    "do: detach() the derivative, or write the norm out"
+                )
             if kwargs.get("scale_grad_by_freq"):
                 seen.append(f"scale_grad_by_freq of {name}, which the exporter drops; do: switch it off")
             if name == "interpolate" and values and kwargs.get("scale_factor") is not None:

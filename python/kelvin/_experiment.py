@@ -140,7 +140,7 @@ def prepare(
             as_table = not built_in and "context" not in read
             experiment["data"] = {**_data.keys(data, labels, inputs, as_table=as_table, repeats=repeats, weights=weights), **read}
         if own:
-            inherited = origin.model_keys(sections) if origin and not own.inputs.field else {}
+            inherited = origin.model_keys(sections) if origin and not (own.inputs.field or own.inputs.opaque) else {}
             experiment["model"] = {**own.before_training(own_loop), **inherited, **sections["model"]}
             if isinstance(frozen := experiment["model"].get("frozen"), (list, tuple)):
                 experiment["model"]["frozen"] = _models.resolve_frozen(model, frozen)

@@ -16,7 +16,7 @@ import numpy as np
 from . import _causes, _comparison, _findings, _folders, _models, _program
 from ._autodiff import Jax, Result, Torch, Weights
 from ._exporter import jax_modules
-from ._step import NETWORK, SCORE, Batch, Objective, Step
+from ._step import GENERATOR, NETWORK, SCORE, Batch, Objective, Step
 
 # Differences of an array below these norms need no explanation.
 _RTOL = 5e-3  # of its own norm
@@ -91,7 +91,7 @@ def _compare(library: Torch | Jax, weights: Weights, batch: Batch, keys: dict[st
                     "not_compared", f"Kelvin's gradients for {objective.title} were not compared with your function, which raised {error!r}"
                 )
             continue
-        if not own.gradients and objective.name != SCORE and where == _comparison.INITIAL:
+        if not own.gradients and objective.name not in (SCORE, GENERATOR) and where == _comparison.INITIAL:
             text = f"{objective.title} gives no parameter a gradient, so it trains none: look for torch.no_grad() and detach() in it"
             _findings.refuse("no_gradient", text, library.step.sections)
         kelvin = _tied(of_kelvin[objective.name], weights)
@@ -111,7 +111,7 @@ def _in_kelvin(step: Step, weights: Weights, batch: Batch, keys: dict[str, Any],
         np.savez(points, **dict[str, Any](step.for_program(batch)))
         save_file({name: np.array(array, order="C") for name, array in weights.items()}, trained)
         flags = ["--model", keys["path"], *(["--params", keys["params"]] if "params" in keys else []), "--trained", trained]
-        flags += [f"--term={path}" for path in terms]
+        flags += [f"--{'generator' if term.is_generator else 'term'}={path}" for term, path in zip(step.terms, terms)]
         _program.run("probe", points, "--weights", *flags, "--classes", step.classes, "--backend", backend, "--out", out)
         with np.load(out) as file:
             results = {objective.name: Result(file[f"{objective.name}.value"], {}) for objective in step.objectives}
@@ -131,6 +131,8 @@ def _tied(result: Result, weights: Weights) -> Result:
 def _differing(library: Torch | Jax, objective: Objective, weights: Weights, batch: Batch, own: Result, kelvin: Result) -> list[str]:
     """The names of the gradients that differ beyond rounding, and _VALUE if the values do; the largest relative difference first."""
     names = [_VALUE, *(name for name in {**own.gradients, **kelvin.gradients} if not library.step.is_frozen(name))]
+    if objective.name == GENERATOR:  # it is not trained through
+        names = [_VALUE]
     shared = _SHARED_RTOL * _norm(np.array([_norm(gradient) for gradient in own.gradients.values()]))
     excess = {name: _distance(kelvin, own, name) - _RTOL * _norm(_of(own, name)) - _ATOL - (shared if name else 0) for name in names}
     if objective.name == NETWORK and library.step.inputs.comparable and not any(excess[name] > 0 for name in names[1:]):

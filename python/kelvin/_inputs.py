@@ -17,6 +17,7 @@ from ._exporter import jax_modules
 Encoding = Literal["indices", "one_hot", "flat"]
 
 FIELD_LOSSES = ("flow_matching", "equilibrium_matching")
+TIMED_LOSSES = ("flow_matching", "custom")  # under which a field gets a time that is optional
 FIELD_ENERGIES = ("dot", "mean", "l2")  # values of model.energy that compute an energy from a field
 
 _TIME_NAMES = ("t", "time", "times", "timestep", "timesteps")
@@ -36,6 +37,7 @@ class Inputs:
     time: bool = False
     label: bool = False
     field: bool = False  # whether the result has the shape of the state
+    opaque: bool = False  # only terms and a generator call it, with any inputs
 
     @property
     def dtype(self) -> str:
@@ -49,23 +51,25 @@ class Inputs:
     @property
     def comparable(self) -> bool:
         """Whether `_comparison` can evaluate the network, which it does at real numbers."""
-        return self.encoding != "indices" and not self.label
+        return self.encoding != "indices" and not self.label and not self.opaque
 
 
 def find(model: Any, rows: np.ndarray, read: Mapping[str, Any], sections: Mapping[str, Any], labelled: bool) -> Inputs:
     """The inputs of a model that is trained on rows [n, ...]. read and sections are the arguments of `kelvin.train`."""
+    if sections.get("model", {}).get("opaque"):
+        return Inputs(rows, math.prod(rows.shape[1:]), opaque=True)
     keys, kind, field = sections.get("model", {}), _loss_kind(sections), _is_field(sections)
     noise = sections.get("tempering", {}).get("path") == "noise" and _further_parameters(model) != []  # else Kelvin adds the levels
     time, label = False, False
     if field:
-        time, label = of_field(model, needs_time=kind == "flow_matching", labelled=labelled or bool(keys.get("num_classes")))
+        time, label = of_field(model, needs_time=kind in TIMED_LOSSES, labelled=labelled or bool(keys.get("num_classes")))
     elif not noise and (required := _required(model)):
         if labelled and len(required) == 1 and required[0] not in (*_TIME_NAMES, *_NOISE_NAMES):
             return Inputs(rows, math.prod(rows.shape[1:]), label=True)
         raise TypeError(
             f"model: it takes {', '.join(required)} after x, but an energy takes x alone: use loss={{'kind': 'flow_matching'}} for a field "
-            "f(x, t) or f(x, t, y), tempering={'path': 'noise'} for an energy E(x, sigma), or context=... for a conditional energy, "
-            "and labels=... for one of x and its class"
+            "f(x, t) or f(x, t, y), tempering={'path': 'noise'} for an energy E(x, sigma), context=... for a conditional energy, "
+            "labels=... for one of x and its class, and loss={'kind': 'custom', 'terms': [...]} for any other network"
         )
     if read.get("states") != "categorical" and ("states" in read or field or noise or not _are_tokens(model, rows)):
         return Inputs(rows, math.prod(rows.shape[1:]), None, noise, time, label, field)
@@ -74,6 +78,38 @@ def find(model: Any, rows: np.ndarray, read: Mapping[str, Any], sections: Mappin
     encoding = encoding_of(model, indices.shape[1:], values)
     some = indices[:: math.ceil(len(indices) / _COMPARED_ROWS)]
     return Inputs(encode(some, values, encoding), some[0].size * values, encoding)
+
+
+def is_energy(model: Any, rows: np.ndarray, read: Mapping[str, Any], sections: Mapping[str, Any], labelled: bool) -> bool:
+    """Reports whether a network gives one number for each row, of x alone or of x and its class."""
+    try:
+        inputs = find(model, rows, read, sections, labelled)
+    except TypeError:
+        return False
+    if inputs.label:
+        return takes_class(model, rows.shape[1:])
+    return bool(inputs.encoding or inputs.noise) or not _trial(model, _trial_rows(rows))
+
+
+def is_field(model: Any, rows: np.ndarray, labelled: bool, is_stated: bool) -> bool:
+    """Reports whether a network is f(x, t) or f(x, t, y) with a result like x. Unless the user has stated that it is a field, its
+    arguments must have the usual names, since a denoiser or a generator has the same shapes."""
+    try:
+        time, label = of_field(model, needs_time=True, labelled=labelled)
+    except TypeError:
+        return False
+    names = [parameter.name for parameter in _further_parameters(model) or []]
+    if not is_stated and not (time and names and names[0] in _TIME_NAMES):
+        return False
+    if label and names and names[time] not in _LABEL_NAMES and (not is_stated or names[time] in _TIME_NAMES):
+        return False
+    x = _trial_rows(rows)
+    further = [np.full(len(x), 0.5, "float32")] * time + [np.zeros(len(x), "int64" if _models.is_torch_module(model) else "int32")] * label
+    return not _trial(model, x, *further, size=x.size)
+
+
+def _trial_rows(rows: np.ndarray) -> np.ndarray:
+    return np.resize(rows[:8], (_trial_batch(rows.shape[1:]), *rows.shape[1:])).astype("float32")
 
 
 def _required(model: Any) -> list[str]:
@@ -124,6 +160,11 @@ def _is_field(sections: Mapping[str, Any]) -> bool:
 
 def with_context(model: Any, rows: np.ndarray, contexts: np.ndarray, sections: Mapping[str, Any]) -> Inputs:
     """The inputs of a conditional model: net(y, x), or f(y, t, x) for a field. The error says which call it has refused."""
+    if sections.get("model", {}).get("opaque"):
+        raise TypeError(
+            "context: needs an energy net(y, x) or a field f(y, t, x), without a generator: "
+            "give another network labels, or the context as a part of the rows, which its terms take apart"
+        )
     field = _is_field(sections)
     n = _trial_batch((*rows.shape[1:], *contexts.shape[1:]))
     y, x = (np.resize(array[:n], (n, *array.shape[1:])).astype("float32") for array in (rows, contexts))

@@ -10,7 +10,7 @@ from typing import Any
 
 import numpy as np
 
-from . import _comparison, _data, _export_errors, _findings, _gradients, _inputs, _models, _side_effects, _step, _terms
+from . import _comparison, _custom, _data, _export_errors, _findings, _gradients, _inputs, _models, _side_effects, _step, _terms
 from ._exporter import torch_modules
 from ._reference import Reference
 
@@ -36,9 +36,14 @@ class OwnModel:
                 "with a little noise, and leave out states"
             )
         rows = _data.array(data)
+        keys = sections["model"]
+        if "generator" in keys and keys["generator"] is None:
+            del keys["generator"]
+        with _models.borrowed(model, _has_other_floats(model)) as network:
+            keys |= _custom.recognise(network, rows, labels is not None, read, sections, contexts)
         try:
-            self._float32 = False
-            self.inputs = inputs = _find_inputs(model, False, rows, labels is not None, read, sections, contexts)
+            self._float32 = bool(keys.get("opaque")) and _has_other_floats(model)
+            self.inputs = inputs = _find_inputs(model, self._float32, rows, labels is not None, read, sections, contexts)
         except Exception:
             if not _has_other_floats(model):
                 raise
@@ -55,16 +60,26 @@ class OwnModel:
         with _models.borrowed(model, self._float32) as network, _export_errors.explained():
             if inputs.by_class:
                 _inputs.check_classes(network, rows, _count_classes(labels))
-            files = _models.export(network, inputs.states, folder, second, inputs.dtype, True, inputs.label, contexts)
-            terms = _terms.export_all(self._loss, model, inputs.states[:2].astype(inputs.dtype), contexts, files["path"], folder)
+            if inputs.opaque:
+                files = _custom.export_weights(network, inputs.states, folder)
+            else:
+                files = _models.export(network, inputs.states, folder, second, inputs.dtype, True, inputs.label, contexts)
+            example = inputs.states[:2].astype(inputs.dtype)
+            terms = _terms.export_all(self._loss, model, example, contexts, files["path"], folder)
+            generators = _terms.export_generator(keys, model, example, files["path"], folder)
+        _custom.write_source(self._loss, folder)
+        draws_classes = any("labels" in generator.inputs for generator in generators)
+        if draws_classes and labels is None:
+            raise TypeError("model.generator: it takes labels, and the data have none: give labels=...")
         read_by_term = len(terms) < len(self._loss.get("terms", [])) or any("labels" in term.inputs for term in terms)  # a file may
+        read_by_term |= draws_classes
         if labels is not None and not (read_by_term or inputs.label):
             _terms.warn_of_unused_labels()
         self._reference = Reference(network, files, inputs.states.shape[1:], noise=second, time=inputs.time, contexts=contexts)
         classes = _count_classes(labels) if labels is not None and (read_by_term or inputs.label) else 0
-        self._classes = classes if inputs.label and inputs.field else None
+        self._classes = classes if inputs.label and inputs.field or draws_classes else None
         classes -= inputs.by_class  # a step ends its labels with the null label, which only a field has
-        self._step = _step.Step(model, inputs, contexts, terms, sections, sections.get("model", {}).get("num_classes") or classes)
+        self._step = _step.Step(model, inputs, contexts, terms + generators, sections, keys.get("num_classes") or classes)
         self.disagreement = ""  # found before the training
         self._side_effect = ""  # that disagreement, if the calls of the module change it
 
@@ -119,7 +134,7 @@ def _find_inputs(
             inputs = _inputs.find(network, rows, read, sections, labelled)
         else:
             inputs = _inputs.with_context(network, rows, contexts, sections)
-        if _has_other_floats(network):
+        if _has_other_floats(network) and not inputs.opaque:
             import torch
 
             example = _models.example_inputs(network, inputs.states, inputs.noise or inputs.time, inputs.dtype, inputs.label, contexts)

@@ -15,7 +15,7 @@ from . import _comparison, _inputs, _models, _terms
 # The arrays of a batch by their names, which internal/energy/probes/step.go lists. Unlike there, x has the type that the network takes.
 Batch = dict[str, np.ndarray]
 
-NETWORK, SCORE = "network", "score"  # with term0, term1, …, the names of the objectives in the program's answer
+NETWORK, SCORE, GENERATOR = "network", "score", "generator"  # with term0, term1, …, the names of the objectives in the program's answer
 
 _MIN_ROWS, _MAX_ROWS = 4, 32
 _BATCH_NUMBERS = 1 << 12  # in the states of a batch, which has fewer rows for images
@@ -58,13 +58,18 @@ class Step:
         loss = self.sections.get("loss") or {}
         energies = (self.sections.get("model", {}).get("energy"), loss.get("energy_type"))
         plain_field = self.inputs.field and all(energy in (None, "none") for energy in energies)
-        return loss.get("kind") not in _FIRST_ORDER_LOSSES and not plain_field and self.inputs.encoding != "indices"
+        return (
+            loss.get("kind") not in _FIRST_ORDER_LOSSES and not plain_field and not self.inputs.opaque and self.inputs.encoding != "indices"
+        )
 
     @property
     def objectives(self) -> list[Objective]:
-        found = [Objective(NETWORK, "the network")]
+        found = [] if self.inputs.opaque else [Objective(NETWORK, "the network")]
         found += [Objective(SCORE, "the network's score")] if self.second_order else []
-        return found + [Objective(f"term{i}", f"the loss term {term.item['name']}", term) for i, term in enumerate(self.terms)]
+        for i, term in enumerate(self.terms):  # a generator is the last
+            name, title = (GENERATOR, "the generator") if term.is_generator else (f"term{i}", f"the loss term {term.item['name']}")
+            found.append(Objective(name, title, term))
+        return found
 
     def is_frozen(self, name: str) -> bool:
         """Reports whether model.frozen excludes a parameter from the training, by any of its names."""
@@ -91,6 +96,8 @@ class Step:
         rows = np.resize(rows[_comparison.spaced(len(rows), 2 * n)], (2 * n, *shape))
         x, negatives = rows[::2], rows[1::2]
         batch = {"x": x.astype(inputs.dtype), "cotangent": random.normal(size=(n, inputs.dim if inputs.field else 1))}
+        if inputs.opaque:
+            del batch["cotangent"]
         if inputs.time:
             batch["times"] = np.linspace(0.05, 0.95, n)
         if inputs.noise:
@@ -104,6 +111,7 @@ class Step:
         if self.terms:
             batch["term_labels"] = random.permutation(np.linspace(0, max(0, self.classes - 1), n).round().astype("int64"))
             batch["negatives"] = (negatives if inputs.encoding else negatives + _MIXED * (x[::-1] - negatives)).astype(inputs.dtype)
+            batch["source"] = batch["negatives"]
         for name, width in (item for term in self.terms for item in term.random.inputs.items()):
             batch[name] = (random.normal if name.startswith("normal") else random.uniform)(size=(n, width))
         return {name: np.ascontiguousarray(array, "float32" if array.dtype.kind == "f" else None) for name, array in batch.items()}
@@ -111,5 +119,5 @@ class Step:
     def for_program(self, batch: Batch) -> Batch:
         """The batch in float64, with tokens as one-hot numbers."""
         values = self.inputs.dim // batch["x"][0].size
-        tokens = ("x", "negatives") if self.inputs.encoding == "indices" else ()
+        tokens = ("x", "negatives", "source") if self.inputs.encoding == "indices" else ()
         return {name: np.asarray(a[..., None] == np.arange(values) if name in tokens else a, "float64") for name, a in batch.items()}

@@ -18,8 +18,9 @@ import numpy as np
 from . import _data, _findings, _folders, _models, _term_random
 from ._exporter import jax_export, jax_modules, spectral_norms, torch_export
 
+GENERATOR = "model.generator"  # its name among the terms, which no other can have
 _KEY = "key"  # the argument from which a term of JAX draws random numbers
-_MODELS = "a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX"
+MODELS = "a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX"
 _PREFIX = "model."  # of the parameters in a term of PyTorch, which is a module around the model
 _EXAMPLE_ROWS = 2  # the exporter treats a batch of one as a constant
 
@@ -33,6 +34,7 @@ class Term:
     is_torch: bool
     arguments: dict[str, str]  # the names of its optional arguments, by what they get
     random: _term_random.Plan = _term_random.Plan()
+    is_generator: bool = False  # it gets noise as x and returns rows, and its item is not one of the loss
 
     @property
     def inputs(self) -> tuple[str, ...]:
@@ -46,7 +48,13 @@ class Term:
         draws = take or self.random.draws or _KEY in self.arguments
         with drawing(take or self.random.taking(inputs)) if draws else contextlib.nullcontext():
             value = self.function(model, x, **given)
-        if not hasattr(value, "shape") or tuple(value.shape) not in ((), (1,)):
+        if self.is_generator:
+            if tuple(getattr(value, "shape", ())) != tuple(x.shape):
+                found = f"rows of {list(value.shape[1:])}" if hasattr(value, "shape") else type(value).__name__
+                raise TypeError(
+                    f"model.generator: {_name_of(self.function)} returns {found}: want one row of {list(x.shape[1:])} for each of its input"
+                )
+        elif not hasattr(value, "shape") or tuple(value.shape) not in ((), (1,)):
             found = "an array with several numbers" if hasattr(value, "shape") else type(value).__name__
             raise TypeError(
                 f"the loss term {_name_of(self.function)} returns {found}: want one number that is computed from the model, such as a mean"
@@ -67,10 +75,10 @@ def export_term(
 
     model: a module of PyTorch, Flax NNX or Equinox, or (f, params) of JAX.
     term: term(model, x), which returns one number. It gets the module, or params, and a batch of rows as the model gets them. If it has
-        arguments named labels, negatives or context, it also gets the classes of these rows, [batch], as many samples of the model, and
-        the contexts of the rows. It may draw random numbers, which are new at every step: with torch.randn, rand, randint and their
-        _like forms, normal and bernoulli; in JAX from an argument named key, with jax.random.normal, uniform, bernoulli, randint,
-        rademacher, split and fold_in.
+        arguments named labels, negatives, context or source, it also gets the classes of these rows, [batch], as many samples of the
+        model, the contexts of the rows, and as many random rows of loss.source. It may draw random numbers, which are new at every step:
+        with torch.randn, rand, randint and their _like forms, normal and bernoulli; in JAX from an argument named key, with
+        jax.random.normal, uniform, bernoulli, randint, rademacher, split and fold_in.
     example: at least two states, with the shape and the type for which the model was exported.
     model_path: the ONNX file of a PyTorch model. Its export leaves out the parameters that forward does not use, such as a second head;
         those that the term uses are added to it, so that they are trained.
@@ -80,18 +88,25 @@ def export_term(
 
 
 def _export(
-    model: Any, function: Callable[..., Any], item: dict[str, Any], example: Any, context: Any, path: str, model_path: str | None
+    model: Any,
+    function: Callable[..., Any],
+    item: dict[str, Any],
+    example: Any,
+    context: Any,
+    path: str,
+    model_path: str | None,
+    is_generator: bool = False,
 ) -> Term:
     is_torch = _models.is_torch_module(model)
     if not (is_torch or _models.is_jax(model) or jax_modules.is_jax_module(model)):
-        raise TypeError(f"model: a {type(model).__name__} has no parameters for the loss term {_name_of(function)}: want {_MODELS}")
-    term = Term(function, item, is_torch, _arguments_of(function, context is not None, is_torch))
+        raise TypeError(f"model: a {type(model).__name__} has no parameters for the loss term {_name_of(function)}: want {MODELS}")
+    term = Term(function, item, is_torch, _arguments_of(function, context is not None, is_torch, is_generator), is_generator=is_generator)
 
     def batch(rows: int, of: Term) -> dict[str, np.ndarray]:
         def repeated(array: Any) -> np.ndarray:
             return np.array(_data.array(array)[np.arange(rows) % _EXAMPLE_ROWS], order="C")
 
-        arrays = {"labels": np.zeros(rows, "int64" if is_torch else "int32"), "negatives": repeated(example)}
+        arrays = {"labels": np.zeros(rows, "int64" if is_torch else "int32"), "negatives": repeated(example), "source": repeated(example)}
         arrays |= {} if context is None else {"context": repeated(context).astype("float32")}
         arrays |= {name: np.full((rows, width), 0.5, "float32") for name, width in of.random.inputs.items()}
         return {"x": repeated(example), **{name: arrays[name] for name in of.inputs}}
@@ -137,10 +152,11 @@ def _name_of(term: Any) -> str:
     return re.sub(r"[^A-Za-z0-9_]", "", getattr(function, "__name__", type(function).__name__)) or "loss"
 
 
-def _arguments_of(term: Any, conditional: bool, is_torch: bool) -> dict[str, str]:
+def _arguments_of(term: Any, conditional: bool, is_torch: bool, is_generator: bool) -> dict[str, str]:
     """The names of a term's optional arguments, by what they get. As in net(y, x), the third may have any name if it is the context."""
     signature = inspect.signature(term)
-    offered = ("labels", "negatives", *["context"] * conditional, *[_KEY] * (not is_torch))
+    offered = ("labels", *["negatives"] * (not is_generator), *["context"] * conditional, *[_KEY] * (not is_torch))
+    offered += ("source",) * (not is_generator)
     arguments = {name: name for name in offered if name in signature.parameters}
     third = [*signature.parameters.values()][2:3]
     if (
@@ -154,9 +170,10 @@ def _arguments_of(term: Any, conditional: bool, is_torch: bool) -> dict[str, str
     try:
         signature.bind(None, None, **dict.fromkeys(arguments.values()))
     except TypeError:
+        what, second = ("model.generator:", "noise") if is_generator else ("the loss term", "x")
         raise TypeError(
-            f"the loss term {_name_of(term)} takes ({', '.join(signature.parameters)}): "
-            f"want the model and x, and then any of {', '.join(offered)}, under these names"
+            f"{what} {_name_of(term)} takes ({', '.join(signature.parameters)}): "
+            f"want the model and {second}, and then any of {', '.join(offered)}, under these names"
         ) from None
     return arguments
 
@@ -205,12 +222,16 @@ def _add_parameters(term_path: str, model_path: str) -> None:
     the spectral norms that only the term uses."""
     import onnx
 
-    term, model = onnx.load(term_path).graph, onnx.load(model_path)
+    file, model = onnx.load(term_path), onnx.load(model_path)
+    term, read = file.graph, {name for node in file.graph.node for name in node.input}
+    model.model_version = max(model.model_version, file.model_version)
     arrays = {array.name: array for array in term.initializer}
     known = {_PREFIX + array.name for array in model.graph.initializer}
     missing = [info for info in term.value_info if info.name in arrays and info.name.startswith(_PREFIX) and info.name not in known]
     for info in missing:
         array = arrays[info.name]
+        if info.name in read and info.name.endswith(("_u", "_v")):  # loading looks at which vectors of a spectral norm a file reads
+            model.graph.node.append(onnx.helper.make_node("Identity", [info.name.removeprefix(_PREFIX)], [f"{info.name}.read"]))
         array.name = info.name = info.name.removeprefix(_PREFIX)
         model.graph.initializer.append(array)
         model.graph.value_info.append(info)
@@ -265,7 +286,7 @@ def section(loss: Any, built_in: bool) -> dict[str, Any]:
     if "terms" in keys:
         keys["terms"] = _listed(keys["terms"])
         if built_in and any(callable(item["path"]) for item in keys["terms"]):
-            raise TypeError(f"loss: a term in Python computes with the parameters of your own network, and there is none: pass {_MODELS}")
+            raise TypeError(f"loss: a term in Python computes with the parameters of your own network, and there is none: pass {MODELS}")
     coupling = keys.get("coupling")
     if isinstance(coupling, Mapping) and "teacher" in coupling:
         teacher: Any = coupling["teacher"]
@@ -307,13 +328,25 @@ def export_all(loss: dict[str, Any], model: Any, example: Any, context: Any, mod
     return terms
 
 
+def export_generator(keys: dict[str, Any], model: Any, example: Any, model_path: str, folder: str) -> list[Term]:
+    """`export_all` for the generator among the keys of the section `model`."""
+    function = keys.get("generator")
+    if not callable(function):
+        keys.update({} if function is None else {"generator": os.path.abspath(function)})
+        return []
+    path = keys["generator"] = os.path.join(folder, "generator")
+    return [_export(model, function, {"name": GENERATOR, "path": path}, example, None, path, model_path, is_generator=True)]
+
+
 def stored_paths(folder: str) -> dict[str, str]:
-    """The files of a run's terms, by the names of these; none if the run begins now."""
+    """The files of a run's terms, by the names of these, and of its generator; none if the run begins now."""
     try:
         with open(os.path.join(folder, "experiment.yaml"), encoding="utf-8") as file:
-            stored = re.findall(r'name: "?(\w+)"?, path: (term-[0-9a-f]+\.\w+)', file.read())
+            text = file.read()
     except FileNotFoundError:
         return {}
+    stored = re.findall(r'name: "?(\w+)"?, path: (term-[0-9a-f]+\.\w+)', text)
+    stored += [(GENERATOR, path) for path in re.findall(r"generator: (generator-[0-9a-f]+\.\w+)", text)]
     return {name: os.path.abspath(os.path.join(folder, path)) for name, path in stored}
 
 

@@ -82,6 +82,11 @@ def load(model: Any, folder: str, network_alone: bool) -> Any:
     """See `Run.load_into`. Afterwards `origin_of` knows the result."""
     with _weights.in_use(folder, named=True) as files:
         if not network_alone and (others := loading.name_other_parts(files)):
+            if run_files.setting(files, "model", "opaque") == "true":
+                raise ValueError(
+                    f"load_into: the network alone is not the model, which also has {others}: "
+                    "use run.sample(n) for rows in the units of the data, or load_into(net, network_alone=True) for its weights"
+                )
             is_field = run_files.setting(files, "model", "energy") == "none"
             raise ValueError(
                 f"load_into: the network alone is not the model, which also has {others}: use "

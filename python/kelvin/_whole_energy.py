@@ -64,6 +64,8 @@ def check_library(model: Any, folder: str, instead: str) -> None:
     """Raises an error unless a network is of the library that the run's was written in. instead is the call for a built-in one."""
     exports = {os.path.splitext(path)[1] for path in glob.glob(os.path.join(glob.escape(folder), "model-*"))}
     is_torch = _models.is_torch_module(model)
+    if run_files.setting(folder, "model", "opaque") == "true":
+        raise ValueError(f"{folder}: its network is neither an energy nor a field: use run.load_into(net) for its weights")
     if not exports:
         raise ValueError(f"{folder}: its network is built in, and has no code in Python: use {instead}")
     if is_torch != (".onnx" in exports) or not (is_torch or _models.is_jax(model) or jax_modules.is_jax_module(model)):

@@ -28,7 +28,7 @@ def build(model: Any, folder: str, ready: Callable[[], _program.Event], sample: 
         raise ValueError(f"{folder}: with its loss.energy_type or time_invariant, the field is not the network: use run.export(path)")
     context = tuple(about["context"]["shape"]) if "context" in about else None
     labelled = int(run_files.setting(folder, "model", "num_classes") or 0) > 0
-    needs_time = run_files.setting(folder, "loss", "kind") == "flow_matching"  # as in the training
+    needs_time = run_files.setting(folder, "loss", "kind") in _inputs.TIMED_LOSSES  # as in the training
     time, label = (True, False) if context is not None else _inputs.of_field(model, needs_time, labelled)
     recipe = Recipe(tuple(about["shape"]), time, label, context, about.get("flow"))
     with _weights.in_use(folder, named=is_torch, whole=True) as files:

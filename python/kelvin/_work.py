@@ -101,7 +101,8 @@ def train(
     sections: the other sections of an experiment, with the keys of the reference: tempering={"rungs": 8}, optimizer={"lr": 1e-3}, seed=7.
         loss may also be a function term(network, x), whose one number is added to the default loss; loss={"kind": ..., "terms": [term,
         (other, weight)]} adds several to any kind, and with the kind "custom" they are the whole loss. `kelvin.export_term` lists what a
-        term may take. For a loop of your own, see `kelvin.Chains`.
+        term may take. With "custom" the network may have any inputs and outputs; model={"generator": function(network, noise)} then draws
+        its samples, and loss={"source": rows} is a second set of rows. For a loop of your own, see `kelvin.Chains`.
 
     An interrupt, such as a notebook's stop button, saves the state; the same call with resume=True continues from there.
 
