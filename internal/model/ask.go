@@ -19,9 +19,6 @@ func (m *Model) Ask(name string, l engine.Learner) (*ask.Model, error) {
 	if m.Kind() == Conditional {
 		return nil, fmt.Errorf("%s: %w", name, errNeedsContexts)
 	}
-	if m.Kind() == Opaque {
-		return nil, fmt.Errorf("%s: %s", name, WhyOpaque)
-	}
 	if err := m.checkBeta(); err != nil {
 		return nil, err
 	}

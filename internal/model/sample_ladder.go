@@ -58,6 +58,8 @@ func (sm Sampler) ladderConfig(w Snapshot, seed uint64, exact bool) (engine.Samp
 	m := sm.model
 	energy, isEnergy := m.Network.(models.Energy)
 	switch {
+	case m.Kind() == Opaque:
+		return engine.SamplerConfig{}, advice.Keyf("model.opaque", "true, so the network is neither an energy nor a field, want an energy to temper")
 	case !isEnergy:
 		return engine.SamplerConfig{}, advice.Keyf("model.kind", "%s is a vector field, want an energy to temper", m.ModelName())
 	case m.NoLaw:

@@ -237,7 +237,7 @@ func TestKindsDescribeTheCode(t *testing.T) {
 				open = append(open, "activation")
 			}
 			if c.FromFile() {
-				open = append(open, "frozen", "energy")
+				open = append(open, "frozen", "energy", "opaque", "generator")
 			}
 			if !slices.Contains(open, p.Key) && !strings.Contains(string(text), "\n"+p.Key+": ") {
 				t.Errorf("%s: %s is not written out:\n%s", k.Name, p.Key, text)

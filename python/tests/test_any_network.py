@@ -110,6 +110,7 @@ def test_a_generator_gives_samples_and_their_evaluation(generated):
         lambda run: run.sample(5, given={0: 1.0}),
         lambda run: run.sample(5, sampler={"steps": 3}),
         lambda run: run.odd_cells(X),
+        lambda run: run.diagnose(),
         lambda run: run.export("whole.onnx"),
         lambda run: run.whole_field(AFFINE),
         lambda run: run.whole_energy(AFFINE),
