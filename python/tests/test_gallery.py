@@ -41,3 +41,11 @@ def test_augmented_chains_find_the_ring_and_are_not_called_samples():
 def test_info_nce_learns_both_actions():
     samples = main_of("info_nce")(steps=300, figures=False, **SHORT)
     assert (samples > 0).mean() == pytest.approx(0.5, abs=0.15) and abs(samples).mean() == pytest.approx(0.8, abs=0.1)
+
+
+@pytest.mark.parametrize("name", ["mean_flow", "shortcut", "drifting"])
+def test_a_generator_with_a_loss_of_its_own_finds_the_circle(name):
+    run = main_of(name)(steps=500, train={"batch": 128}, evaluate={"samples": 200, "figures": False}, progress=False)
+    samples = torch.tensor(run.sample(1000, seed=1))
+    assert ((samples.norm(dim=1) - 2).abs() < 0.3).float().mean() > 0.5  # noise has 0.16
+    assert samples.mean(0).norm() < 0.5  # a single mode has 2
