@@ -51,6 +51,7 @@ TRAININGS = {
     "score prior and SOAP": f"examples/python/two-moons.yaml {SHORT} --set optimizer.kind=soap",
     "molecule": f"test/gpu/molecule.yaml {SHORT} --set data.path={shlex.quote(str(WORK / 'frames.npy'))}",
     "flow matching": "examples/flow-matching.yaml",
+    "MeanFlow": "test/gpu/mean-flow.yaml",
     "score matching": f"examples/score-matching.yaml {SHORT}",
     "conditional": f"{shlex.quote(str(WORK / 'conditional.yaml'))} {SHORT}",
     "digits, convolutional": f"examples/digits/conv.yaml {SHORT}",
