@@ -62,7 +62,8 @@ def find(model: Any, rows: np.ndarray, read: Mapping[str, Any], sections: Mappin
     noise = sections.get("tempering", {}).get("path") == "noise" and _further_parameters(model) != []  # else Kelvin adds the levels
     time, label = False, False
     if field:
-        time, label = of_field(model, needs_time=kind in TIMED_LOSSES, labelled=labelled or bool(keys.get("num_classes")))
+        needs_time = kind in TIMED_LOSSES and (kind != "custom" or keys.get("energy") == "none")
+        time, label = of_field(model, needs_time, labelled=labelled or bool(keys.get("num_classes")))
     elif not noise and (required := _required(model)):
         if labelled and len(required) == 1 and required[0] not in (*_TIME_NAMES, *_NOISE_NAMES):
             return Inputs(rows, math.prod(rows.shape[1:]), label=True)
