@@ -224,3 +224,14 @@ def test_a_field_is_recognised_and_keeps_its_likelihood(network, keys, is_field)
 def test_faults_are_named(term, keys, text):
     with pytest.raises((kelvin.KelvinError, TypeError), match=text):
         train(AFFINE, term, steps=1, **keys)
+
+
+def test_an_energy_is_recognised_and_the_samplers_of_torchebm_take_it():
+    samplers = pytest.importorskip("torchebm.samplers")
+    net = torch.nn.Sequential(torch.nn.Linear(2, 4), torch.nn.SiLU(), torch.nn.Linear(4, 1), torch.nn.Flatten(0))
+    run = train(
+        net, lambda model, x: model(x).square().mean(), steps=1, evaluate={"samples": 4, "scans": 1, "measure": 0, "figures": False}
+    )
+    whole, x = run.whole_energy(net), torch.tensor(X[:4])
+    moved = samplers.GradientDescentSampler(model=whole, step_size=0.1).sample(x=x.clone(), n_steps=1)
+    np.testing.assert_allclose(moved, X[:4] - 0.1 * run.energy(X[:4], gradient=True)[1], atol=1e-4)
