@@ -249,3 +249,16 @@ func TestAdviceOnTablesWorks(t *testing.T) {
 		}
 	})
 }
+
+// A date shows that its line is a row, although its only number is a word.
+func TestAWordBesideADateIsAdvisedAsMissing(t *testing.T) {
+	dir := t.TempDir()
+	const text = "when;length\n2024-03-01;1.0\n2024-03-02;error\n2024-03-03;1.6\n2024-03-04;1.9\n2024-03-05;2.2\n2024-03-06;2.5\n"
+	if err := os.WriteFile(filepath.Join(dir, "x.csv"), []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	_, err := datasets.Whole(parse(t, "data: {dataset: csv, path: x.csv}").Data, 1, dir)
+	if err == nil || !strings.Contains(err.Error(), "data.missing_values") {
+		t.Errorf("%v, want data.missing_values as the way out", err)
+	}
+}

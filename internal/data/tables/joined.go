@@ -110,7 +110,7 @@ func (b *rows) adviseOnLine(fault *refusal, fields []string, line int) *refusal 
 			continue
 		}
 		numeric++
-		if c.field < len(fields) && !isMissing(tidy(fields[c.field])) && !isNumeric(tidy(fields[c.field])) {
+		if c.field < len(fields) && isWord(tidy(fields[c.field])) {
 			words = append(words, tidy(fields[c.field]))
 		}
 	}
@@ -130,3 +130,6 @@ func (b *rows) adviseOnLine(fault *refusal, fields []string, line int) *refusal 
 	}
 	return fault
 }
+
+// isWord reports whether a cell could be a name, since it is no value.
+func isWord(cell string) bool { return !isMissing(cell) && !isNumeric(cell) && !(beginsLikeValue(cell) && isDate(cell)) }
