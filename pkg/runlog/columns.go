@@ -99,8 +99,8 @@ func listTroubles() (columns []Column) {
 // Columns returns the keys that a training writes, in the order of display.
 func Columns() []Column { return slices.Clone(columnTable) }
 
-// Drawn reports whether the column has curves in pictures: of one run, or of several that are compared.
-func (c Column) Drawn(compared bool) bool { return c.Only == "" || c.Only == onlyRun && !compared }
+// Drawn reports whether the column is drawn in the figure of a training.
+func (c Column) Drawn() bool { return c.Only != onlyDetail }
 
 // Group returns the title of the column's panel.
 func (c Column) Group() string { return cmp.Or(c.Panel, c.Title) }

@@ -21,7 +21,7 @@ func CurvesFigure(dir, name string) (*plots.Figure, error) {
 	var panels []plots.Panel
 	for _, c := range runlog.Columns() {
 		series := seriesOf(c, records)
-		if len(series) == 0 || !c.Drawn(false) {
+		if len(series) == 0 || !c.Drawn() {
 			continue
 		}
 		panel := plots.Panel{Title: c.Measure(c.Group()), Series: series, Range: c.Range(), Ordered: c.By != "", Smooth: true}
