@@ -132,4 +132,6 @@ func (b *rows) adviseOnLine(fault *refusal, fields []string, line int) *refusal 
 }
 
 // isWord reports whether a cell could be a name, since it is no value.
-func isWord(cell string) bool { return !isMissing(cell) && !isNumeric(cell) && !(beginsLikeValue(cell) && isDate(cell)) }
+func isWord(cell string) bool {
+	return !isMissing(cell) && !isNumeric(cell) && !(beginsLikeValue(cell) && isDate(cell))
+}
