@@ -14,7 +14,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file tells whether a training has ended while it still improved. Every curve is flat where the learning rate ends, so it compares
@@ -47,7 +46,7 @@ func (e Evaluator) MeasuresLateGain(ev *Evaluation) bool {
 	switch {
 	case e.Kind() != model.Plain && e.Kind() != model.Discrete, !c.Model.FromFile() && !e.Own && !c.Train.KeepLatest:
 		return false
-	case c.Loss.Negatives() != losses.NegativesTempered && !c.Recipe().IsPlain || !c.Sampler.Adjusted(), ev.Kept != nil && *ev.Kept != ev.Step:
+	case !c.Loss.Tempered() && !c.Recipe().IsPlain || !c.Sampler.Adjusted(), ev.Kept != nil && *ev.Kept != ev.Step:
 		return false
 	}
 	return ev.samples != nil && len(ev.samples.X) > e.Data.Dim && e.Test.N() > 1 && ev.Withheld == ""
@@ -223,7 +222,7 @@ func (e Evaluator) insteadOfMoreSteps(ev *Evaluation) (r remedies) {
 // confineSamples returns the remedies for samples that leave the data. Those of a flow or of noise levels do so if it has learnt too little.
 func (e Evaluator) confineSamples(ev *Evaluation) remedies {
 	c := e.Config
-	if !c.Sampler.IsFlow() && c.Tempering.Path != tempering.PathNoise {
+	if !c.Sampler.IsFlow() && !c.Tempering.OnNoise() {
 		return confining(c)
 	}
 	if instead := e.insteadOfMoreSteps(ev); instead != nil {

@@ -6,7 +6,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // remedies are alternative changes to an experiment. None of them is set already, and the experiment accepts each. They follow from the
@@ -54,8 +53,6 @@ func smoothing(c *experiment.Config) advice.Remedy {
 	return more("loss.data_noise", c.Loss.DataNoise, 0)
 }
 
-func realStates(c *experiment.Config) bool { return c.Data.StateKind() == "real" }
-
 // confining returns the remedies for chains or samples that leave the data.
 func confining(c *experiment.Config) remedies {
 	if c == nil {
@@ -66,7 +63,7 @@ func confining(c *experiment.Config) remedies {
 	switch {
 	case s.IsFlow() && s.Duration != nil:
 		return remedies{less("sampler.duration", *s.Duration).Say("a shorter {} than %g", *s.Duration)}
-	case !realStates(c), s.IsFlow(), c.Tempering.Path == tempering.PathNoise:
+	case c.Data.Discrete(), s.IsFlow(), c.Tempering.OnNoise():
 		return r
 	case c.Loss.Kind == "energy_matching":
 		return remedies{advice.Set("sampler.kind", "flow").Explain("which follows the paths that the loss trains")}
@@ -83,12 +80,12 @@ func unfreezing(c *experiment.Config) (r remedies) {
 	if c == nil {
 		return remedies{progress.LowerRate(0)}
 	}
-	if s := c.Sampler; s.Kind == "mala" && s.Mass == nil && c.Data.Path != "" && slices.Contains([]string{"gaussian", "flat", "student"}, c.Model.Base) && c.Tempering.Path != tempering.PathNoise {
+	if s := c.Sampler; s.Kind == "mala" && s.Mass == nil && c.Data.Path != "" && slices.Contains([]string{"gaussian", "flat", "student"}, c.Model.Base) && !c.Tempering.OnNoise() {
 		r = remedies{advice.Set("sampler.mass", "data").Explain("which gives each coordinate its own step")}
 	}
 	r = append(r, progress.LowerRate(c.Optimizer.LR.Start))
 	r.when(c.Sampler.StepSize.Kind != "", smallerSteps(c))
-	r.when(realStates(c), smoothing(c).Explain("without which the density grows very narrow where the data are constant"))
+	r.when(!c.Data.Discrete(), smoothing(c).Explain("without which the density grows very narrow where the data are constant"))
 	return r
 }
 
@@ -99,7 +96,7 @@ func keepingUp(c *experiment.Config) (r remedies) {
 	r.when(c.Train.ChainSteps > 0, advice.More("train.chain_steps", c.Train.ChainSteps))
 	r.when(c.Train.MaxScans == 0, advice.More("tempering.scans", c.Tempering.Scans))
 	r.when(c.Train.MaxScans > 0, advice.More("train.max_scans", c.Train.MaxScans))
-	r.when(realStates(c), smoothing(c).Explain("which makes the density smoother"))
+	r.when(!c.Data.Discrete(), smoothing(c).Explain("which makes the density smoother"))
 	return r
 }
 
@@ -116,14 +113,14 @@ func stabilising(c *experiment.Config, rate float64) remedies {
 	}
 	r.when(c.Loss.Chains() && c.Loss.Takes("energy_penalty"), penalty)
 	r.when(c.Loss.Chains(), advice.More("sampler.steps", c.Sampler.Steps))
-	r.when(!c.Loss.Chains() && realStates(c), smoothing(c))
+	r.when(!c.Loss.Chains() && !c.Data.Discrete(), smoothing(c))
 	return r
 }
 
 // regularising returns the remedy for overfitting, apart from more rows and fewer steps.
 func regularising(c *experiment.Config) advice.Remedy {
 	switch {
-	case realStates(c):
+	case !c.Data.Discrete():
 		return smoothing(c)
 	case c.Loss.L2 > 0:
 		return more("loss.l2", c.Loss.L2, 0)

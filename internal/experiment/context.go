@@ -34,7 +34,7 @@ func (c *Config) validateContext() (errs clashes) {
 	errs.when(t.VirtualSwaps, "tempering.virtual_swaps: true with data.context, where each row has one negative: leave it out")
 	errs.when(t.Exchange == "label", "tempering.exchange: label with data.context, whose ladders move in and out of the replay buffer: use state")
 	errs.when(l.Chains() && t.Chains != c.Train.Batch, "tempering.chains: %d, use train.batch = %d: with data.context every row of a batch has its own ladder", t.Chains, c.Train.Batch)
-	errs.when(l.Compat == "torchebm", "loss.compat: torchebm with data.context, for which its ring buffer has no place: leave it out")
+	errs.when(l.LikeTorchEBM(), "loss.compat: torchebm with data.context, for which its ring buffer has no place: leave it out")
 	errs.when(l.MatchesEnergy() || l.Teaches() == losses.Descent, "loss.kind: %s with data.context, want contrastive divergence, score matching or flow_matching", l.Kind)
 	errs.when(l.Paired() && l.Coupling.Kind != "independent", "loss.coupling: %s would tie the noise to the context, while samples start from all of it: use independent", l.Coupling.Kind)
 	errs.when(c.Model.IsField() && c.Loss.MatchesScores(), "model.kind: %s is a vector field, and with data.context loss.kind: %s needs an energy: use mlp", c.Model.Kind, l.Kind)

@@ -49,7 +49,7 @@ func (m *Model) Driven(b *backend.Backend, group int) (Driven, error) {
 	isScaled := func(scale float64) bool { return scale != 1 }
 	isShifted := func(shift float64) bool { return shift != 0 }
 	switch kind := m.Kind(); {
-	case cfg.Tempering.Path == tempering.PathNoise || cfg.Tempering.Path == tempering.PathTrajectory:
+	case cfg.Tempering.OnNoise() || cfg.Tempering.Path == tempering.PathTrajectory:
 		return nil, advice.Keyf("tempering.path", "%s, want linear or power for chains in your own loop", cfg.Tempering.Path)
 	case !cfg.Loss.Chains() || cfg.Loss.Negatives() == losses.NegativesFromData:
 		return nil, advice.Keyf("loss.kind", "%s keeps no chains from step to step, want parallel_tempering_cd or persistent_cd", cfg.Loss.Kind)

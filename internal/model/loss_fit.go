@@ -16,7 +16,7 @@ import (
 // checkLoss returns an error if the loss of the section cannot teach a plain energy.
 func (m plainRecipe) checkLoss() error {
 	cfg := m.model.Config
-	if m.model.Kind() != Plain || m.model.facts != nil || m.model.Data.N() == 0 || cfg.Loss.Compat == "torchebm" {
+	if m.model.Kind() != Plain || m.model.facts != nil || m.model.Data.N() == 0 || cfg.Loss.LikeTorchEBM() {
 		return nil
 	}
 	switch m.model.data.Loss.(type) {

@@ -90,7 +90,7 @@ func (sm Sampler) bufferStarts(w Snapshot, o DrawOptions) (starts []float32, err
 
 // RestartShare is the share of the training's chains that restart in a scan. TorchEBM's buffer only adds noise to that share.
 func (m *Model) RestartShare() float64 {
-	if m.Config.Loss.Compat == "torchebm" {
+	if m.Config.Loss.LikeTorchEBM() {
 		return 0
 	}
 	return m.Config.Buffer.Reinit
@@ -103,7 +103,7 @@ func (m *Model) WhyNoDensity() string {
 		return "the chains of loss.kind: short_run are not in equilibrium, so exp(−E) is no density of the data"
 	case key != "":
 		return fmt.Sprintf("with sampler.%s the chains of the training do not sample exp(−E), so that is no density of the data", key)
-	case l.Kind == "energy_matching" && l.LambdaCD.IsConstant(0) && m.Config.Sampler.IsFlow():
+	case l.LearnsOnlyFlow() && m.Config.Sampler.IsFlow():
 		return "with loss.lambda_cd: 0 only the flow of the energy is trained, not its density"
 	}
 	return ""

@@ -203,6 +203,6 @@ func (d *draft) measureFor(family experiment.RecipeName) {
 	isConfined := d.HasDomain() || d.rows.IsPotential || cmp.Or(m.Base, d.in.Start.Base) == flatBase
 	if isEligible := d.suitsStandard(); isEligible || d.network.IsEnergy && isConfined {
 		inSubspace := pick(d.IsSet("model.subspace"), value(m.Subspace), d.findsSubspace())
-		d.network = measure.Probe(d.Config, o, d.rows, measure.Questions{InSubspace: inSubspace, OfImages: isEligible && d.readsImages})
+		d.network = measure.Probe(d.Config, o, d.rows, d.network, measure.Questions{InSubspace: inSubspace, OfImages: isEligible && d.readsImages})
 	}
 }

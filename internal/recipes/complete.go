@@ -21,14 +21,9 @@ type Sizes struct {
 
 // Complete gives an experiment the values that follow from its rows, and settles its recipe. network is a program's; nil for that of the section.
 func Complete(c *experiment.Config, s Sizes, network models.Network) {
-	built := experiment.Built{Rows: s.Rows, Space: s.Space, Network: network}
-	if change := func(in *experiment.Inputs) { in.Built = built }; c.IsNew() {
-		*c = *Revise(c, change)
-	} else {
-		in := c.Inputs()
-		change(&in)
-		c.SetInputs(in)
-	}
+	*c = *Revise(c, func(in *experiment.Inputs) {
+		in.Built = experiment.Built{Rows: s.Rows, Space: s.Space, Network: network}
+	})
 	CompleteLength(c, s.Rows)
 	completeTable(c, s.Rows, s.Dim)
 	if c.Loss.L2 == experiment.Auto {
@@ -42,7 +37,7 @@ func Complete(c *experiment.Config, s Sizes, network models.Network) {
 // CompleteLength is the part of [Complete] that needs only the number of training rows, 0 if that is not known: the length of schedules without
 // their own, and the batch if it is all rows. It also corrects the defaults that do not go with keys which a program has changed.
 func CompleteLength(c *experiment.Config, rows int) {
-	if rows > 0 && c.Train.Epochs > 0 {
+	if rows > 0 && rows != c.Inputs().Built.Rows && c.Train.Epochs > 0 {
 		*c = *Revise(c, func(in *experiment.Inputs) { in.Built.Rows = rows })
 	}
 	if c.Recipe().Name != "" && countStepsOfPhases(c) > 0 && !c.IsSet("loss.contrast_from") { // The length was not known before.

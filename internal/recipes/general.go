@@ -93,7 +93,7 @@ func (d *draft) fillStructure() {
 	d.fillLossKind()
 	fill(d, "loss.compat", &d.Loss.Compat, "none")
 	loss := d.Loss.WithDefaults()
-	if d.Train.Whiten != nil && loss.Units() == losses.Gradients && d.Optimizer.Kind != "sgd" { // The model derives it, see [experiment.Recipe].
+	if whitensLoss(d.Config) { // The model derives it, see [experiment.Recipe].
 		loss.Sigma = schedules.Config{}
 	}
 	d.FillSection("loss", loss)

@@ -54,5 +54,5 @@ func (d *draft) fillImageNetwork() {
 
 // isValidatedByScores reports whether score matching trains an energy of images that nothing confines, see [experiment.Recipe].
 func (d *draft) isValidatedByScores() bool {
-	return d.Loss.MatchesScores() && d.Train.Whiten != nil && d.Model.Base == "none" && d.readsImages
+	return isUnconfined(d.Config) && d.readsImages
 }

@@ -83,7 +83,7 @@ func applyOverrides(c *experiment.Config, sets []string) (*experiment.Config, er
 			}
 		case key == "tempering.reference" && c.HasFreeReference():
 			reference = strings.Trim(value, ` "'`)
-		case key == "tempering.rungs" && c.Tempering.Path != "noise" && !c.Model.IsField() && !c.Sampler.IsFlow() && !c.Sampler.Settles():
+		case key == "tempering.rungs" && !c.Tempering.OnNoise() && !c.Model.IsField() && !c.Sampler.IsFlow() && !c.Sampler.Settles():
 			var err error
 			if rungs, err = strconv.Atoi(strings.TrimSpace(value)); err != nil || rungs < min(c.Tempering.Rungs, 2) || rungs > maxAddedRungs {
 				return nil, fmt.Errorf("tempering.rungs: %s, want a whole number from %d to %d", value, min(c.Tempering.Rungs, 2), maxAddedRungs)

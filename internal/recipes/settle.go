@@ -13,8 +13,7 @@ func settleRecipe(c *experiment.Config) {
 	r := c.Recipe()
 	r.Level, r.Obstacle = experiment.FindLevel(c)
 	r.IsPlain = c.Train.Whiten != nil
-	r.WhitensLoss = r.IsPlain && c.Loss.Units() == losses.Gradients && c.Optimizer.Kind != "sgd" // The rate of SGD has units.
-	r.IsUnconfined = r.IsPlain && c.Loss.MatchesScores() && c.Model.Base == "none"
+	r.WhitensLoss, r.IsUnconfined = whitensLoss(c), isUnconfined(c)
 
 	built := c.Inputs().Built
 	_, isField := built.Network.(models.Field)
@@ -43,4 +42,14 @@ func settleRecipe(c *experiment.Config) {
 		r.SecondPhase = 0
 	}
 	c.SetRecipe(r)
+}
+
+// whitensLoss is [experiment.Recipe.WhitensLoss]. The loss of SGD is left as it is, since its rate has units.
+func whitensLoss(c *experiment.Config) bool {
+	return c.Train.Whiten != nil && c.Loss.Units() == losses.Gradients && c.Optimizer.Kind != "sgd"
+}
+
+// isUnconfined is [experiment.Recipe.IsUnconfined].
+func isUnconfined(c *experiment.Config) bool {
+	return c.Train.Whiten != nil && c.Loss.MatchesScores() && c.Model.Base == "none"
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // earlyStop decides when a training no longer improves: after a number of evaluations of the likelihood of held-out rows without an
@@ -56,7 +55,7 @@ const worthwhileGain = 0.05
 // newEarlyStop returns the rule of an experiment. Those without model.rules are of earlier versions, and end where they did.
 func newEarlyStop(cfg *experiment.Config) earlyStop {
 	p := earlyStop{patience: cfg.Train.Patience, rough: cfg.Evaluate.CheckScans > 0, keepsLatest: cfg.Train.KeepLatest,
-		onNoise: cfg.Tempering.Path == tempering.PathNoise}
+		onNoise: cfg.Tempering.OnNoise()}
 	p.every = cfg.Evaluate.Every
 	p.allSteps = cfg.Train.AllSteps
 	p.second.from = cfg.Recipe().SecondPhase
@@ -65,13 +64,13 @@ func newEarlyStop(cfg *experiment.Config) earlyStop {
 		p.onMixture = cfg.Model.Base == "mixture" && !p.skipsStart
 		// Only a ladder or the proposals of a mixture carry chains between modes, so that they give the gradient of the likelihood.
 		isProposed := cfg.Loss.Negatives() == losses.NegativesPersistent && cfg.Tempering.Reference == "mixture"
-		p.mayWorsen = cfg.Loss.Negatives() != losses.NegativesTempered && !isProposed
+		p.mayWorsen = !cfg.Loss.Tempered() && !isProposed
 	}
 	if len(cfg.Model.Rules) > 0 {
 		p.minGain = worthwhileGain
 		p.onTrial = cfg.Optimizer.WeightDecay != 0 // without it, as in up to three dimensions, a network finds edges late
 	}
-	if len(cfg.Data.Context) > 0 && cfg.Model.Kind == "mlp" && cfg.Model.Transform != "" { // a new conditional model with the built-in network
+	if cfg.Data.HasContext() && cfg.Model.Kind == "mlp" && cfg.Model.Transform != "" { // a new conditional model with the built-in network
 		p.minGain, p.onTrial, p.conditional = worthwhileGain, true, true
 	}
 	return p

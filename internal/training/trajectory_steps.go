@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
-	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
 // This file decides which earlier models a training keeps, and reads their files. They are the rungs of `--path trajectory`. The
@@ -37,7 +36,7 @@ const (
 // of no use for sampling.
 func TrajectoryLimit(cfg *experiment.Config, byDefault int) int {
 	switch {
-	case !cfg.Loss.Chains() && !cfg.Recipe().IsPlain || cfg.Tempering.Path == tempering.PathNoise:
+	case !cfg.Loss.Chains() && !cfg.Recipe().IsPlain || cfg.Tempering.OnNoise():
 		return 0
 	case cfg.Train.TrajectoryBytes != nil:
 		return *cfg.Train.TrajectoryBytes

@@ -1,7 +1,7 @@
 // Package measure finds what the defaults of an experiment take from its rows and from its network.
 //
 //	rows, network := measure.Measure(config, measure.Options{Cache: &sync.Map{}})
-//	network = measure.Probe(config, options, rows, measure.Questions{}) // runs the network
+//	network = measure.Probe(config, options, rows, network, measure.Questions{}) // runs the network
 //
 // The results are plain values. Rows and files that cannot be read leave them zero, since the training reports these faults.
 package measure

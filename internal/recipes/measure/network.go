@@ -40,9 +40,8 @@ type Questions struct {
 // MaxFlatDim is the largest dimension in which a dense network learns the spread of the rows by itself, unless these are few.
 const MaxFlatDim = 32
 
-// Probe is [Measure] of the network, with the results of running it at the rows that Measure has returned.
-func Probe(c *experiment.Config, o Options, rows Rows, q Questions) Network {
-	_, n := Measure(c, o)
+// Probe returns the network of [Measure] with the results of running it at the rows.
+func Probe(c *experiment.Config, o Options, rows Rows, n Network, q Questions) Network {
 	if o.Cache == nil || rows.Dim == 0 || c.Data.Discrete() {
 		return n
 	}
