@@ -5,51 +5,23 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kelvin-ebm/kelvin/pkg/datasets"
 	"github.com/kelvin-ebm/kelvin/pkg/integrators"
 )
 
-// exampleOf returns a complete experiment with a component. It takes the text from examples, or only names the component, and adds the
-// required sections.
+// exampleOf returns the sections of an experiment with a component. It takes the text from examples, or only names the component.
 func exampleOf(family, name string) string {
 	text, ok := examples[family+" "+name]
 	if !ok {
 		switch family {
 		case "data":
-			text = toyExample(name)
+			text = fmt.Sprintf("data: {dataset: %s}\n", name)
 		case "interpolant", "coupling":
 			text = fmt.Sprintf("loss:\n  kind: flow_matching\n  %s: %s\n", family, name)
 		default:
 			text = fmt.Sprintf("%s:\n  kind: %s\n", family, name)
 		}
 	}
-	return whole(text)
-}
-
-// whole adds missing required sections to a text.
-func whole(text string) string {
-	text = strings.TrimLeft(text, "\n")
-	if !strings.HasPrefix(text, "data:") && !strings.Contains(text, "\ndata:") {
-		text = "data: {dataset: two_moons}\n" + text
-	}
-	if !strings.Contains(text, "\ntrain:") {
-		text += "train: {steps: 5000}\n"
-	}
 	return text
-}
-
-// toyExample writes every option of a dataset with its default, except the seed.
-func toyExample(name string) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "data:\n  dataset: %s\n", name)
-	for _, k := range datasets.Kinds() {
-		for _, p := range k.Params {
-			if k.Name == name && p.Default != nil {
-				fmt.Fprintf(&b, "  %s: %v\n", p.Key, p.Default)
-			}
-		}
-	}
-	return b.String()
 }
 
 // integratorExample uses a scheme in a suitable sampler: with noise, without noise, or for proposals.
@@ -59,12 +31,10 @@ func integratorExample(k integrators.Kind) string {
 		return exampleOf("sampler", "hmc")
 	case k.Hamiltonian:
 		return exampleOf("sampler", "rmhmc")
-	case k.Adaptive:
-		return whole("loss: {kind: flow_matching}\nsampler:\n  kind: flow\n  integrator: " + k.Name + "\n  atol: 1.0e-5\n  rtol: 1.0e-4\n")
 	case k.SDE && slices.Contains([]string{"euler_maruyama", "backward_euler_maruyama"}, k.Name):
-		return whole("sampler:\n  kind: langevin\n  integrator: " + k.Name + "\n")
+		return "sampler:\n  kind: langevin\n  integrator: " + k.Name + "\n"
 	}
-	return whole("loss: {kind: flow_matching}\nsampler:\n  kind: flow\n  integrator: " + k.Name + "\n  steps: 50\n")
+	return "loss: {kind: flow_matching}\nsampler:\n  kind: flow\n  integrator: " + k.Name + "\n"
 }
 
 const mnist = "data:\n  dataset: idx\n  path: train-images-idx3-ubyte.gz\n  labels: train-labels-idx1-ubyte.gz\n  dequantise: uniform\n  divide: 256\n"
@@ -80,21 +50,18 @@ var examples = map[string]string{
 	"coupling reflow": `
 loss:
   kind: flow_matching
-  coupling: {kind: reflow, teacher: runs/first, steps: 50}
+  coupling: {kind: reflow, teacher: runs/first}
 `,
 	"model mlp": `
 model:
   kind: mlp
   hidden: [128, 128]
-  activation: silu
   spectral_norm: true
 `,
 	"model experts": "data: {dataset: npy, path: patches.npy, dequantise: uniform, divide: 256}\nmodel:\n  kind: experts\n  components: 8\n",
 	"model unet":    "data: {dataset: idx, path: train-images-idx3-ubyte.gz}\nmodel:\n  kind: unet\n  channels: [32, 64]\n",
 	"model conv": strings.Replace(mnist, "  labels: train-labels-idx1-ubyte.gz\n", "", 1) + `model:
   kind: conv
-  image: [1, 28, 28]
-  channels: [32, 64]
 `,
 	"model onnx": `
 model:
@@ -115,14 +82,10 @@ data:
 model:
   kind: mixture
   means: [[-5], [5]]
-  logits: [0]
-  std: 1
 `,
 	"model transformer": mnist + `model:
   kind: transformer
-  image: [1, 28, 28]
   patch_size: 4
-  embed_dim: 64
   depth: 4
   num_classes: 10
 loss:
@@ -132,8 +95,6 @@ loss:
 	"model time_mlp": `
 model:
   kind: time_mlp
-  hidden_dim: 128
-  depth: 3
 loss: {kind: flow_matching}
 `,
 	"model field_mlp": `
@@ -154,9 +115,8 @@ loss: {kind: persistent_cd}
 	"sampler gibbs": bits + `model: {kind: rbm, hidden_units: 100}
 sampler:
   kind: gibbs
-  steps: 5
 `,
-	"sampler dmala":      bits + "sampler:\n  kind: dmala\n  steps: 20\n  step_size: 0.2\n",
+	"sampler dmala":      bits + "sampler:\n  kind: dmala\n",
 	"sampler gwg":        bits + "sampler:\n  kind: gwg\n",
 	"sampler metropolis": bits + "sampler:\n  kind: metropolis\n",
 	"data fasta":         aligned + "model: {kind: pairwise}\n",
@@ -191,7 +151,6 @@ loss:
 	"loss sliced_score_matching": `
 loss:
   kind: sliced_score_matching
-  n_projections: 5
   variance_reduced: true
 `,
 	"loss denoising_score_matching": `
@@ -199,13 +158,10 @@ loss:
   kind: denoising_score_matching
   sigma_min: 0.05
   sigma_max: 2
-  levels: 10
 `,
 	"loss equilibrium_matching": `
 loss:
   kind: equilibrium_matching
-  ct: truncated
-  ct_threshold: 0.8
   coupling: exact_ot
 model: {kind: field_mlp}
 `,
@@ -224,7 +180,6 @@ loss:
 sampler:
   kind: hmc
   step_size: 0.05
-  leapfrog_steps: 10
   mass: [1, 4]
 `,
 	"sampler rmhmc": `
@@ -244,9 +199,6 @@ loss: {kind: persistent_cd}
 loss: {kind: denoising_score_matching}
 sampler:
   kind: annealed_langevin
-  sigma_max: 3
-  sigma_min: 1
-  levels: 10
 `,
 	"sampler gradient_descent": `
 loss: {kind: denoising_score_matching}
@@ -259,28 +211,14 @@ loss: {kind: denoising_score_matching}
 sampler:
   kind: nesterov
   step_size: 0.01
-  momentum: 0.9
 `,
 	"sampler flow": `
 loss: {kind: flow_matching}
 sampler:
   kind: flow
   mode: sde
-  steps: 250
-  diffusion_form: sigma
-  last_step: tweedie
 `,
 
-	"interpolant vp": `
-loss:
-  kind: flow_matching
-  interpolant: {kind: vp, sigma_min: 0.1, sigma_max: 20}
-`,
-	"coupling sinkhorn": `
-loss:
-  kind: flow_matching
-  coupling: {kind: sinkhorn, reg: 0.05, iterations: 100}
-`,
 	"coupling unbalanced_sinkhorn": `
 loss:
   kind: flow_matching
@@ -291,14 +229,14 @@ loss:
 	"schedule exponential_decay": "optimizer:\n  lr: {kind: exponential_decay, start: 0.01, decay_rate: 0.999, min_value: 1.0e-4}\n",
 	"schedule linear":            "optimizer:\n  lr: {kind: linear, start: 0.01, end: 1.0e-4}\n",
 	"schedule cosine":            "sampler:\n  kind: langevin\n  step_size: {kind: cosine, start: 0.1, end: 0.01, steps: 1000}\nloss: {kind: persistent_cd}\n",
-	"schedule multistep":         "optimizer:\n  lr: {kind: multistep, start: 0.01, milestones: [2000, 4000], gamma: 0.1}\n",
+	"schedule multistep":         "optimizer:\n  lr: {kind: multistep, start: 0.01, milestones: [2000, 4000]}\n",
 	"schedule warmup":            "optimizer:\n  lr:\n    kind: warmup\n    warmup_steps: 500\n    main: {kind: cosine, start: 0.01, end: 1.0e-4}\n",
 	"schedule temperature":       "sampler:\n  kind: langevin\n  noise_scale: {kind: temperature, epsilon_max: 0.15, tau_star: 0.2, steps: 5000}\nloss: {kind: persistent_cd}\n",
-	"schedule hold_linear":       "optimizer:\n  lr: {kind: hold_linear, start: 0.01, end: 1.0e-4, hold: 0.5}\n",
+	"schedule hold_linear":       "optimizer:\n  lr: {kind: hold_linear, start: 0.01, end: 1.0e-4}\n",
 	"schedule trapezoid":         "optimizer:\n  lr: {kind: trapezoid, start: 0.003, warmup_steps: 100, milestones: [3000], gamma: 0.2}\n",
-	"schedule hold_cosine":       "optimizer:\n  lr: {kind: hold_cosine, start: 0.01, end: 1.0e-4, hold: 0.5}\n",
+	"schedule hold_cosine":       "optimizer:\n  lr: {kind: hold_cosine, start: 0.01, end: 1.0e-4}\n",
 
-	"data mixture": "data:\n  dataset: mixture\n  means: [[-6], [6]]\n  weights: [0.3, 0.7]\n  std: 1\n",
+	"data mixture": "data:\n  dataset: mixture\n  means: [[-6], [6]]\n  weights: [0.3, 0.7]\n",
 
 	"data npz":         "data:\n  dataset: npz\n  path: data/digits.npz\n  array: images\n  labels: labels\n  dequantise: uniform\n  divide: 17\n  standardise: true\n",
 	"data npy":         "data:\n  dataset: npy\n  path: points.npy\n  standardise: true\n",
@@ -337,14 +275,14 @@ train: {batch: 32}
 `,
 }
 
-// sectionExamples has the experiments for sections without components.
+// sectionExamples has the experiments for sections without components. Each has a section by which testutil.DocumentedExperiments knows it.
 var sectionExamples = map[string]string{
-	"file":      whole("name: moons\nseed: 7\ndata: {dataset: two_moons}\n"),
-	"tempering": whole("loss: {kind: parallel_tempering_cd}\ntempering:\n  rungs: 6\n  chains: 128\n  ladder: adaptive\n  schedule: deo\n  adapt_every: 10\n"),
-	"buffer":    whole("loss: {kind: persistent_cd}\nbuffer:\n  size: 10000\n  reinit: 0.05\n  init: data\n"),
-	"optimizer": whole("optimizer:\n  kind: adamw\n  lr: {kind: cosine, start: 0.01, end: 1.0e-4}\n  weight_decay: 0.01\n  clip_norm: 1\n  ema: 0.999\n"),
-	"averaging": whole("averaging:\n  groups: 4\n  every: 50\n  outer: nesterov\n  format: int8\n"),
-	"train":     whole("data: {dataset: two_moons}\ntrain:\n  epochs: 100\n  batch: 128\n  cut_every: 30\n"),
-	"evaluate":  whole("evaluate:\n  samples: 5000\n  scans: 500\n  measure: 2000\n  every: 1000\n"),
-	"backend":   whole("backend:\n  kind: xla:cpu\n  threads: 2\n"),
+	"file":      "name: moons\nseed: 7\ndata: {dataset: two_moons}\n",
+	"tempering": "loss: {kind: parallel_tempering_cd}\ntempering:\n  rungs: 6\n  chains: 128\n",
+	"buffer":    "loss: {kind: persistent_cd}\nbuffer:\n  size: 10000\n  reinit: 0.05\n  init: data\n",
+	"optimizer": "optimizer:\n  kind: adamw\n  lr: {kind: cosine, start: 0.01, end: 1.0e-4}\n  weight_decay: 0.01\n  ema: 0.999\n",
+	"averaging": "data: {dataset: two_moons}\naveraging:\n  groups: 4\n  every: 50\n  outer: nesterov\n  format: int8\n",
+	"train":     "train:\n  epochs: 100\n  cut_every: 30\n",
+	"evaluate":  "data: {dataset: two_moons}\nevaluate:\n  samples: 5000\n  scans: 500\n  measure: 2000\n  every: 1000\n",
+	"backend":   "data: {dataset: two_moons}\nbackend:\n  kind: xla:cpu\n",
 }

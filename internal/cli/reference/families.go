@@ -32,20 +32,19 @@ func families() ([]family, error) {
 		{"energies.md", "Analytic energies", "Energies without parameters to train: `coordinator sample --energy NAME` draws from them, with options by `--set key=value`. Known values of a distribution are for the example's options, " +
 			"in closed form or by quadrature to about 1e-10; tests hold samplers against it.", analytic},
 		{"losses.md", "Losses", "The `loss` section: what is minimised over the parameters. x⁺ are rows of data, x⁻ states of chains, E the energy, f the network, and all means are over the batch. " +
-			"`energy_penalty` and `gradient_penalty` are added as `energy_penalty · mean f²` and `gradient_penalty · mean ‖∇E‖²`. " +
 			"`interpolant` and `coupling` are in [interpolants.md](interpolants.md) and [couplings.md](couplings.md).", lossEntries()},
 		{"samplers.md", "Samplers", "The `sampler` section: how states move. E is the energy, ε the step size, z standard normal noise; a `number or a schedule` is one of [schedules.md](schedules.md). " +
-			"`coordinator sample --energy NAME --sampler KIND` draws from an analytic energy, with `--set sampler.key=value`. Under tempering a rung at β follows βE, with its own step size.", samplerEntries()},
+			"Under tempering a rung at β follows βE, with its own step size.", samplerEntries()},
 		{"interpolants.md", "Interpolants", "The path from noise x₀ at t = 0 to data x₁ at t = 1: xₜ = α(t)x₁ + σ(t)x₀, with the velocity uₜ = α̇x₁ + σ̇x₀. " +
 			"`loss.interpolant` says which; a flow sampler follows it. `interpolant: vp` is short for `interpolant: {kind: vp}`.", interpolantEntries()},
 		{"couplings.md", "Couplings", "`loss.coupling` says which noise is paired with which row of data before a path is laid between the two; labels move with their rows. " +
 			"x₀ is the noise, x₁ the data, i and j their rows in the batch. `coupling: exact_ot` is short for `coupling: {kind: exact_ot}`.", couplingEntries()},
 		{"integrators.md", "Integrators", "Numeric steps of dx = f(x, t)dt, with noise √(2D h)z added where the equation has it. `sampler.integrator` names one, for flows and for Langevin dynamics; " +
-			"of the options below the sampler has `atol` and `rtol`, and a program in Go has them all (`integrators.Controller`). The two leapfrogs are the steps of `hmc` and `rmhmc`.", integratorEntries()},
+			"those that choose their step sizes take the keys of [flow](samplers.md#flow), in Go `integrators.Controller`. The two leapfrogs are the steps of `hmc` and `rmhmc`.", integratorEntries()},
 		{"schedules.md", "Schedules", "A scalar over steps n, for the keys that take a number or a schedule: `optimizer.lr`, `sampler.step_size`, `sampler.noise_scale` and `loss.sigma` among them. " +
 			"A length that is left out is that of the run.", scheduleEntries()},
 		{"datasets.md", "Datasets", "The `data` section: a toy distribution, drawn by the seed, or a file. U is uniform in (0, 1), z standard normal, and all draws are independent.", datasetEntries()},
-		{"training.md", "Training, tempering, evaluation", "The sections that belong to no one component, and the keys of the file itself. A recipe may replace the general defaults below with ones that suit your data and network; `coordinator config explain FILE` shows the result.", sections},
+		{"training.md", "Training, tempering, evaluation", "The sections that belong to no one component, and the keys of the file itself. [A recipe](../how-it-works.md#recipes) may replace the general defaults below with ones that suit your data and network; `coordinator config explain FILE` shows the result.", sections},
 	}, nil
 }
 
@@ -133,8 +132,13 @@ func integratorEntries() (out []entry) {
 		if len(k.Aliases) > 0 {
 			facts = append(facts, [2]string{"also called", strings.Join(k.Aliases, ", ")})
 		}
-		out = append(out, entry{name: k.Name, doc: k.Doc, formula: k.Formula, source: k.Source, facts: facts, example: integratorExample(k),
-			options: options(k.Params, func(p integrators.KindParam) option { return option{p.Key, p.Doc, p.Default} })})
+		e := entry{name: k.Name, doc: k.Doc, formula: k.Formula, source: k.Source, facts: facts, example: integratorExample(k)}
+		if k.Adaptive { // its formula states the order, and the sampler flow explains its options
+			e.facts = facts[1:]
+		} else {
+			e.options = options(k.Params, func(p integrators.KindParam) option { return option{p.Key, p.Doc, p.Default} })
+		}
+		out = append(out, e)
 	}
 	return out
 }
@@ -156,7 +160,7 @@ func datasetEntries() (out []entry) {
 	for _, k := range datasets.Kinds() {
 		out = append(out, entry{name: k.Name, doc: sentence(k.Definition), example: exampleOf("data", k.Name),
 			options: options(k.Params, func(p datasets.Param) option {
-				o := option{p.Key, p.Doc + "; " + p.Want, ""}
+				o := option{p.Key, p.Doc + valuesOf(p), ""}
 				switch {
 				case p.Required:
 					o.def = "required"
@@ -167,6 +171,29 @@ func datasetEntries() (out []entry) {
 			})})
 	}
 	return out
+}
+
+// valuesOf says which values a key of the data takes, in the words of the other pages. It leaves out what the key's meaning or default shows.
+func valuesOf(p datasets.Param) string {
+	switch p.Want {
+	case "a name", "a file name", "a finite number":
+		return ""
+	case "a list of different names", "a list of different numbers and words":
+		return "; a list"
+	case "true or false":
+		if p.Default != nil {
+			return ""
+		}
+	}
+	for _, kind := range []string{"a finite number ", "a whole number "} {
+		if bounds, ok := strings.CutPrefix(p.Want, kind); ok {
+			if least, ok := strings.CutPrefix(bounds, "of at least "); ok {
+				bounds = least + " or more"
+			}
+			return "; " + bounds
+		}
+	}
+	return "; " + p.Want
 }
 
 // sentence adds a full stop to a text, and a capital letter unless it begins with a symbol.

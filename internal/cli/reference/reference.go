@@ -86,14 +86,14 @@ func Write(dir string) (int, error) {
 	return len(pages), nil
 }
 
-const generated = "<!-- Written by `coordinator config reference` from the tables of the code: change them, not this page. -->\n\n"
+const generated = "<!-- Written by `coordinator config reference`; do not edit. -->\n\n"
 
 func index(all []family) string {
 	var b strings.Builder
 	b.WriteString(generated + `# Reference
 
-Every component by its name in an experiment's file, with its options, its formula, its source, and an example. The examples of files are whole: ` +
-		"`coordinator config validate`" + ` accepts them as they are. For one experiment of your own, ` + "`coordinator config explain FILE`" + ` says the same of the keys that it has.
+Every component by its name in an experiment's file, with its options, its formula, its source, and an example. An example that names no data is a whole experiment with ` +
+		"`data: {dataset: two_moons}`. For an experiment of your own, `coordinator config explain FILE`" + ` describes the keys that it has.
 
 | page | entries |
 |---|---|
@@ -140,7 +140,7 @@ const findingsFile = "findings.md"
 // findingsPage lists the codes of verdicts, warnings and advice.
 func findingsPage() string {
 	var b strings.Builder
-	b.WriteString(generated + "# Findings\n\nThese are the codes of [verdicts, warnings and advice](../scripting.md#verdicts). A code never changes.\n")
+	b.WriteString(generated + "# Findings\n\nA finding is a problem or a note in [a verdict, a warning or advice](../scripting.md#verdicts). Its code never changes.\n")
 	b.WriteString("\n| result | what a finding means for it |\n|---|---|\n")
 	for _, result := range advice.Results {
 		fmt.Fprintf(&b, "| %s | %s |\n", result, result.Describe())
@@ -157,15 +157,26 @@ func findingsPage() string {
 
 func (f family) page() string {
 	var b strings.Builder
-	var links []string
-	for _, e := range f.entries {
-		links = append(links, e.link())
+	fmt.Fprintf(&b, "%s# %s\n\n%s\n", generated, f.title, f.intro)
+	entries := slices.Clone(f.entries)
+	if common := f.commonOptions(); len(common) > 0 {
+		b.WriteString("\nEvery entry takes:\n")
+		optionTable(&b, common)
+		for i, e := range entries {
+			entries[i].options = slices.DeleteFunc(slices.Clone(e.options), func(o option) bool { return slices.Contains(common, o) })
+		}
 	}
-	fmt.Fprintf(&b, "%s# %s\n\n%s\n\nEntries: %s.\n", generated, f.title, f.intro, strings.Join(links, ", "))
-	for i, e := range f.entries {
-		e.write(&b, f.entries[:i])
+	for i, e := range entries {
+		e.write(&b, entries[:i])
 	}
 	return b.String()
+}
+
+// commonOptions returns the options that all entries have in the same words.
+func (f family) commonOptions() []option {
+	return slices.DeleteFunc(slices.Clone(f.entries[0].options), func(o option) bool {
+		return slices.ContainsFunc(f.entries, func(e entry) bool { return !slices.Contains(e.options, o) })
+	})
 }
 
 func (e entry) link() string { return fmt.Sprintf("[%s](#%s)", e.name, e.name) }
@@ -177,9 +188,38 @@ func optionTable(b *strings.Builder, options []option) {
 	}
 }
 
+// nearlyAs finds the earlier entry that shares the most options with e. If it is much shorter to name the keys of that entry which e lacks,
+// it returns a sentence that does, and the options that the sentence leaves open. Otherwise it returns "" and all options.
+func (e entry) nearlyAs(earlier []entry) (sentence string, rest []option) {
+	var nearest entry
+	rest = slices.Clone(e.options)
+	for _, other := range earlier {
+		if left := slices.DeleteFunc(slices.Clone(e.options), func(o option) bool { return slices.Contains(other.options, o) }); len(left) < len(rest) {
+			nearest, rest = other, left
+		}
+	}
+	var lacking []string
+	for _, o := range nearest.options {
+		if !slices.ContainsFunc(e.options, func(own option) bool { return own.key == o.key }) {
+			lacking = append(lacking, "`"+o.key+"`")
+		}
+	}
+	if shared := len(e.options) - len(rest); shared < 2*len(lacking)+6 {
+		return "", slices.Clone(e.options)
+	}
+	sentence = "The other keys are those of " + nearest.link()
+	if len(rest) == 0 {
+		sentence = "The keys are those of " + nearest.link()
+	}
+	if len(lacking) > 0 {
+		sentence += ", without " + strings.Join(lacking, ", ")
+	}
+	return sentence + ".", rest
+}
+
 // writeOptions explains the options of an entry that no earlier one has in the same words, and refers to those entries for the others.
 func (e entry) writeOptions(b *strings.Builder, earlier []entry) {
-	own := slices.Clone(e.options)
+	others, own := e.nearlyAs(earlier)
 	var references []string
 	for _, other := range earlier {
 		var named []string
@@ -198,6 +238,9 @@ func (e entry) writeOptions(b *strings.Builder, earlier []entry) {
 		if len(named) > 0 {
 			references = append(references, fmt.Sprintf("As for %s: %s.", other.link(), strings.Join(named, ", ")))
 		}
+	}
+	if others != "" {
+		references = append(references, others)
 	}
 	if len(own) > 0 {
 		optionTable(b, own)

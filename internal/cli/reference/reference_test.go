@@ -62,6 +62,9 @@ func TestEveryEntryHasAnExampleThatLoads(t *testing.T) {
 					if !strings.Contains(file, name) && page.File != "training.md" && name != "constant" && !strings.HasSuffix(name, "leapfrog") {
 						t.Errorf("the example of %s does not name it:\n%s", name, file)
 					}
+					if !regexp.MustCompile(`(?m)^data:`).MatchString(file) { // as the index says
+						file += "data: {dataset: two_moons}\n"
+					}
 					if _, err := recipes.Parse("example.yaml", []byte(file), nil); err != nil {
 						t.Errorf("%v\n%s", err, file)
 					}
