@@ -103,15 +103,6 @@ func factsOf(e models.Energy) (rows [][2]string) {
 	if e.Dim() <= 8 {
 		points("minima of E", f.Minima)
 	}
-	if f.MinEnergy != nil {
-		add("E there", *f.MinEnergy)
-	}
-	if f.Mean != nil && len(f.Mean) <= 8 {
-		add("mean", f.Mean)
-	}
-	if f.Variance != nil && len(f.Variance) <= 8 {
-		add("variance of the coordinates", f.Variance)
-	}
 	if f.LogZ != nil {
 		add("log Z", *f.LogZ)
 	}
@@ -119,7 +110,7 @@ func factsOf(e models.Energy) (rows [][2]string) {
 		points("modes", f.Modes)
 	}
 	if len(f.Weights) > 1 {
-		add("their masses", f.Weights)
+		add("masses of the modes", f.Weights)
 	}
 	return rows
 }

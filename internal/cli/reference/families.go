@@ -29,8 +29,8 @@ func families() ([]family, error) {
 	return []family{
 		{"models.md", "Models", "The `model` section: an energy E(x) with p(x) ∝ exp(−E(x)), or a field f(x, t, label) for the losses of transport. An image is a state of channels · height · width numbers. " +
 			"Energies without parameters are in [energies.md](energies.md); a model of your own in Go is in [examples/custom-energy](../../examples/custom-energy).", modelEntries()},
-		{"energies.md", "Analytic energies", "Energies without parameters to train: `coordinator sample --energy NAME` draws from them, with options by `--set key=value`. Known values of a distribution are for the example's options, " +
-			"in closed form or by quadrature to about 1e-10; tests hold samplers against it.", analytic},
+		{"energies.md", "Analytic energies", "Energies without parameters to train: `coordinator sample --energy NAME` draws from them, with options by `--set key=value`. It compares the samples with the known mean and variance. " +
+			"The values below are for the example's options, in closed form or by quadrature.", analytic},
 		{"losses.md", "Losses", "The `loss` section: what is minimised over the parameters. x⁺ are rows of data, x⁻ states of chains, E the energy, f the network, and all means are over the batch. " +
 			"`interpolant` and `coupling` are in [interpolants.md](interpolants.md) and [couplings.md](couplings.md).", lossEntries()},
 		{"samplers.md", "Samplers", "The `sampler` section: how states move. E is the energy, ε the step size, z standard normal noise; a `number or a schedule` is one of [schedules.md](schedules.md). " +
@@ -43,7 +43,8 @@ func families() ([]family, error) {
 			"those that choose their step sizes take the keys of [flow](samplers.md#flow), in Go `integrators.Controller`. The two leapfrogs are the steps of `hmc` and `rmhmc`.", integratorEntries()},
 		{"schedules.md", "Schedules", "A scalar over steps n, for the keys that take a number or a schedule: `optimizer.lr`, `sampler.step_size`, `sampler.noise_scale` and `loss.sigma` among them. " +
 			"A length that is left out is that of the run.", scheduleEntries()},
-		{"datasets.md", "Datasets", "The `data` section: a toy distribution, drawn by the seed, or a file. U is uniform in (0, 1), z standard normal, and all draws are independent.", datasetEntries()},
+		{"datasets.md", "Datasets", "The `data` section: a toy distribution, drawn by the seed, or a file. U is uniform in (0, 1), z standard normal, and all draws are independent. " +
+			"A relative `path` starts at the folder of the experiment file, one with ~/ in the home folder, and other relative paths at the folder of `path`.", datasetEntries()},
 		{"training.md", "Training, tempering, evaluation", "The sections that belong to no one component, and the keys of the file itself. [A recipe](../how-it-works.md#recipes) may replace the general defaults below with ones that suit your data and network; `coordinator config explain FILE` shows the result.", sections},
 	}, nil
 }
@@ -160,7 +161,7 @@ func datasetEntries() (out []entry) {
 	for _, k := range datasets.Kinds() {
 		out = append(out, entry{name: k.Name, doc: sentence(k.Definition), example: exampleOf("data", k.Name),
 			options: options(k.Params, func(p datasets.Param) option {
-				o := option{p.Key, p.Doc + valuesOf(p), ""}
+				o := option{p.Key, dataWords.Replace(p.Doc) + valuesOf(p), ""}
 				switch {
 				case p.Required:
 					o.def = "required"
@@ -172,6 +173,15 @@ func datasetEntries() (out []entry) {
 	}
 	return out
 }
+
+// dataWords leaves out of the meanings of data keys what the page's introduction says for all, so that formats share more keys.
+var dataWords = strings.NewReplacer(
+	"; a relative path starts at the folder of the experiment file, one with ~/ in the home folder", "",
+	"; a relative path starts at the folder of the experiment file", "",
+	"; a relative path starts at the folder of path", "",
+	", whose relative path starts at the folder of path", "",
+	"of the tensor", "of the array", "of a tensor", "of an array",
+)
 
 // valuesOf says which values a key of the data takes, in the words of the other pages. It leaves out what the key's meaning or default shows.
 func valuesOf(p datasets.Param) string {

@@ -92,7 +92,7 @@ func index(all []family) string {
 	var b strings.Builder
 	b.WriteString(generated + `# Reference
 
-Every component by its name in an experiment's file, with its options, its formula, its source, and an example. An example that names no data is a whole experiment with ` +
+Every component by its name in an experiment's file, with its options, its formula, its source, and an example. TorchEBM means its version 0.8.9. An example that names no data is a whole experiment with ` +
 		"`data: {dataset: two_moons}`. For an experiment of your own, `coordinator config explain FILE`" + ` describes the keys that it has.
 
 | page | entries |
@@ -264,7 +264,7 @@ func (e entry) write(b *strings.Builder, earlier []entry) {
 		}
 	}
 	if e.source != "" {
-		fmt.Fprintf(b, "\nSource: %s.\n", e.source)
+		fmt.Fprintf(b, "\nSource: %s.\n", strings.NewReplacer("TorchEBM 0.8.9, ", "TorchEBM's ", "torchebm.core.base_scheduler.", "").Replace(e.source))
 	}
 	if e.example != "" {
 		block(b, "yaml", e.example)
