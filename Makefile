@@ -155,7 +155,7 @@ kube-test: xla
 slurm-test: xla build
 	PATH="$$PWD/bin:$$PATH" $(GO) test -vet=off -count=1 -v -parallel 3 -timeout 20m -exec $$PWD/test/slurm/cluster.sh ./test/slurm
 
-# docs/benchmarks/speed.md has the table. pip installs XLA's compiler for CUDA. GPU_COMPILE=--help lists the options.
+# docs/benchmarks/speed.md describes it. pip installs XLA's compiler for CUDA. GPU_COMPILE=--help lists the options.
 gpu-compile: xla build
 	GO="$(GO)" TMPDIR=$$(scripts/temporary.sh) python3 -B test/gpu/compile/main.py $(GPU_COMPILE)
 
