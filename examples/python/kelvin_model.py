@@ -608,12 +608,17 @@ def energy_constants(run: str) -> dict[str, Any]:
         out.update(site_logs=logs, site_normaliser=np.array(np.logaddexp(0, logs).sum() if state_kind(run) == "binary" else 0.0))
     if "kelvin.base.weights" in saved:
         out.update(_mixture_constants(saved), whitening_mean=saved["kelvin.whitening.mean"], whitening=saved["kelvin.whitening.matrix"])
+    if "kelvin.blend.log_factors" in saved:  # The network corrects the mixture, which beta does not multiply.
+        numbers, log_factors = saved["kelvin.base.student"].copy(), saved["kelvin.blend.log_factors"]
+        numbers[2 + int(numbers[1]) :][: len(log_factors)] += log_factors
+        saved = {name: array for name, array in saved.items() if name != "kelvin.base.student"} | {"kelvin.blend.student": numbers}
     if "kelvin.base.student" in saved:
         out.update({f"student_{name}": array for name, array in _student_constants(saved["kelvin.base.student"], len(shift)).items()})
     if "kelvin.blend.beta" in saved:
         large = saved.get("kelvin.blend.student")  # Blends of earlier versions have a Gaussian mixture.
         mixture = _mixture_constants(saved, "blend") if large is None else _student_constants(large, len(shift))
         out.update({f"blend_{name}": array for name, array in mixture.items()}, blend_beta=saved["kelvin.blend.beta"])
+        out.update(blend_power=np.array(1.0 if "kelvin.blend.log_factors" in saved else 1 - out["blend_beta"]))
     if "kelvin.tails" in saved:
         out.update(_tails_constants(saved, out))
     if "kelvin.levels.gain" in saved:
@@ -1202,7 +1207,7 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     if "blend_beta" in c:
         mixture = _select_prefixed(c, "blend_")
         log_q = (_log_students if "degrees" in mixture else _log_mixture)(xp, mixture, z)
-        energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * log_q
+        energies = c["blend_beta"] * energies - c["blend_power"] * log_q
     if "floor_level" in c:
         highest = c["floor_level"] - _log_students(xp, _select_prefixed(c, "floor_"), z)
         share = xp.clip(2 * _measure_excess(xp, c["inner_ellipsoid"], z) ** 2, 0, 1)
@@ -1560,7 +1565,7 @@ _OTHER_PARTS = {
     "kelvin.base.mean": "a Gaussian as its base",
     "kelvin.base.logs": "independent sites as its base",
     "kelvin.base.network": "a mixture density network as its base",
-    "kelvin.base.student": "a Student distribution as its base",
+    "kelvin.base.student": "a base of Student distributions",
     "kelvin.blend.beta": "the mixture of its blend",
     "kelvin.levels.gain": "the Gaussian of its noise levels",
     "kelvin.transform": "maps of the columns",

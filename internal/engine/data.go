@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
+	"github.com/kelvin-ebm/kelvin/internal/energy/correction"
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/internal/energy/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
@@ -41,6 +42,8 @@ type DataConfig struct {
 	Rows func(step int, x []float32, labels []int32)
 	// SomeRows replaces Rows if it is set, as [TrainerConfig.SomePositives] does.
 	SomeRows func(step, from, to int, x []float32, labels []int32) error
+	// Correction is that of [learn.Config].
+	Correction *correction.Model
 	// Contexts writes the contexts of the batch of a step, [batch·numbers], if Network is a [models.Contextual] one.
 	Contexts func(step int, into []float32) error
 	// Classes is the number of labels that the field is trained with; 0 trains it without.
@@ -107,12 +110,14 @@ func NewDataTrainer(b *backend.Backend, cfg DataConfig) (*DataTrainer, error) {
 		return nil, err
 	}
 	shards := newShardGroup(t.cfg.Layout, cfg.Group, cfg.Local, cfg.Mesh)
-	c := learn.Config{Network: cfg.Network, Base: cfg.Base, Loss: cfg.Loss, Optimizer: cfg.Optimizer, Seed: cfg.Seed,
+	c := learn.Config{Network: cfg.Network, Base: cfg.Base, Correction: cfg.Correction, Loss: cfg.Loss, Optimizer: cfg.Optimizer, Seed: cfg.Seed,
 		Whitening: cfg.Whitening, Regularisation: cfg.Regularisation, Frame: cfg.Frame}
 	t.needs = cfg.Loss.Needs(cfg.Batch/len(shards.places), cfg.Network.Dim())
 	switch {
 	case t.needs.Negatives:
 		return nil, errors.New("engine: the loss needs samples of the model, but is trained without chains")
+	case t.needs.BaseDraws > 0 != (cfg.Correction != nil):
+		return nil, errors.New("engine: want a Correction exactly if the loss needs draws of the base")
 	case t.needs.Energy && !energy:
 		return nil, errors.New("engine: the loss needs an energy, and the network is a vector field")
 	case t.needs.Field && t.field == nil:
@@ -164,7 +169,8 @@ type prepared struct {
 	contexts []float32
 	source   []float32
 	weights  []float32
-	starts   []float32 // of the chains
+	starts   []float32          // of the chains
+	ofBase   [][]programs.Input // of the Correction for each shard, of which a part has only its own; nil for a shard that is held elsewhere
 	err      error
 }
 
@@ -204,6 +210,9 @@ func (t *DataTrainer) prepare(step int) (p prepared) {
 			return p
 		}
 	}
+	if t.needs.BaseDraws > 0 {
+		p.ofBase = t.prepareBase(step, p.x)
+	}
 	if t.cfg.Classes > 0 && t.cfg.LabelDropout > 0 {
 		u := rng.New(t.cfg.Seed, rng.LabelDrop, uint64(step), uint32(t.cfg.Group))
 		for i := range p.labels {
@@ -232,6 +241,18 @@ func (t *DataTrainer) drawSource(step, from, to int) []float32 {
 	return source
 }
 
+// prepareBase returns [prepared.ofBase] for the rows of a step, [batch·dim].
+func (t *DataTrainer) prepareBase(step int, x []float32) [][]programs.Input {
+	inputs, dim := make([][]programs.Input, len(t.places)), t.cfg.Network.Dim()
+	for i, place := range t.places {
+		if t.held[i] {
+			starts := x[i*t.rows()*dim:][:t.needs.BaseChains*dim]
+			inputs[i] = t.cfg.Correction.Prepare(rng.New(t.cfg.Seed, rng.BaseDraws, uint64(step), place.ID), starts, t.needs.BaseDraws)
+		}
+	}
+	return inputs
+}
+
 // part returns the data of shard i, with the starts of its chains.
 func (t *DataTrainer) part(p prepared, i int) prepared {
 	dim, n := t.cfg.Network.Dim(), t.rows()
@@ -244,6 +265,9 @@ func (t *DataTrainer) part(p prepared, i int) prepared {
 	}
 	p.rows, p.x, p.source, p.weights = cut(p.rows, dim), cut(p.x, dim), cut(p.source, dim), cut(p.weights, 1)
 	p.contexts = cut(p.contexts, t.contextDim())
+	if p.ofBase != nil {
+		p.ofBase = p.ofBase[i : i+1]
+	}
 	if p.labels != nil {
 		p.labels = p.labels[i*n : (i+1)*n]
 	}
@@ -376,6 +400,9 @@ func (t *DataTrainer) runProgram(p prepared, run func([]programs.Input) ([]float
 			}
 			in = append(in, programs.Brought("uncoupled", p.rows, n, dim), programs.Brought("weights", p.weights, n))
 		}
+	}
+	if p.ofBase != nil {
+		in = append(in, p.ofBase[0]...)
 	}
 	if c := t.needs.Chains; c != nil {
 		ends, err := t.theta.Negatives(c, p.starts, p.step, p.shard)

@@ -11,7 +11,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
-	"github.com/kelvin-ebm/kelvin/pkg/schedules"
 )
 
 // AddTroubles adds the problems at the end of the training to an evaluation.
@@ -78,6 +77,7 @@ func (e Evaluator) advise(ev *Evaluation) {
 		add(f)
 	}
 	add(e.wrongShares(ev))
+	add(e.describeClusterShares(ev))
 	add(e.miscalibration(ev))
 	if f := advice.Warnf("samples_detected", "%s", ev.detected()); f.Problem != "" {
 		if len(all) == 0 {
@@ -131,7 +131,7 @@ func (e Evaluator) describeUnusualRate(ev *Evaluation) (none advice.Finding) {
 	const farFactor = 3
 	const largestUsualBatch = 512 // Beyond it, a good rate grows with the square root of the batch.
 	growth := math.Sqrt(max(1, float64(e.Config.Train.Batch)/largestUsualBatch))
-	rate, usual := highestRate(e.Config.Optimizer.LR), e.Config.Recipe().UsualRate
+	rate, usual := e.Config.Optimizer.LR.Highest(), e.Config.Recipe().UsualRate
 	const problem = "the learning rate of %g is far %s the default, which begins at %g, and the model has learnt too little"
 	switch {
 	case usual > 0 && rate > farFactor*growth*usual:
@@ -140,14 +140,6 @@ func (e Evaluator) describeUnusualRate(ev *Evaluation) (none advice.Finding) {
 		return advice.Warnf(codeRate, problem, rate, "below", usual).With(": use ", advice.Larger("optimizer.lr", usual).OnlyIn(advice.Train))
 	}
 	return none
-}
-
-// highestRate returns the rate from which a schedule falls, or to which it rises.
-func highestRate(rate schedules.Config) float64 {
-	if rate.Main != nil {
-		return highestRate(*rate.Main)
-	}
-	return max(rate.Start, rate.End)
 }
 
 // moreLearning returns the settings to change for a model that is not trained enough.

@@ -40,7 +40,7 @@ type blendSample struct {
 	x          []float32 // [n·dim]
 	logQ       []float64 // [n]
 	components []int     // of q, [n]; nil for other draws
-	v          []float64 // V, [n]
+	v          []float64 // V, [n]; zeros for draws that have been annealed to one β
 	logBase    []float64 // log q minus the normalised log density of the draws, [n]
 	stdErr     float64   // of that normalisation
 	doubt      string    // why it is not reliable; "" if it is
@@ -115,6 +115,11 @@ func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine
 		return nil, err
 	}
 	meanV, _ := averageV(atRows, mixture)
+	if model.IsCorrection(e.Model) {
+		path := model.NewCorrectionPath(ctx, b, e.Model)
+		defer path.Close()
+		return e.fitWithoutFarMass(ctx, b, w, e.fitCorrection(path, w.Theta, meanV), maxCorrectionBeta)
+	}
 	sample, err := e.drawEnough(ctx, l, meanV)
 	if err != nil {
 		return nil, err
@@ -122,13 +127,26 @@ func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine
 	if len(sample.v) == 0 { // The mixture is then of no use.
 		return &Blend{Beta: 1, LogZ: new(0.0), Doubt: "no draw of the mixture lies within the bounds"}, nil
 	}
-	for maxSteps := betaSteps; ; {
-		steps := sample.fitBeta(meanV, maxSteps)
-		blending, withFactors := e.keepShares(sample, float64(steps)/betaSteps)
+	return e.fitWithoutFarMass(ctx, b, w, func(_ context.Context, maxBeta float64) (flat.Blending, *blendSample, error) {
+		blending, withFactors := e.keepShares(sample, float64(sample.fitBeta(meanV, int(maxBeta*betaSteps+1e-9)))/betaSteps)
+		return blending, withFactors, nil
+	}, 1)
+}
+
+// A blendFitter returns the likeliest blending with at most a β, and draws that have its factors.
+type blendFitter func(ctx context.Context, maxBeta float64) (flat.Blending, *blendSample, error)
+
+// fitWithoutFarMass lowers the limit of β until the blend has no mass far from the rows that its draws lack.
+func (e Evaluator) fitWithoutFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, fit blendFitter, maxBeta float64) (*Blend, error) {
+	for {
+		blending, withFactors, err := fit(ctx, maxBeta)
+		if err != nil {
+			return nil, err
+		}
 		if isMissing, err := e.missesFarMass(ctx, b, w, blending, withFactors); err != nil || !isMissing {
 			return e.reportBlend(withFactors, blending), err
 		}
-		maxSteps = steps / 2 // The mass of a spurious minimum falls exponentially with β.
+		maxBeta = blending.Beta / 2 // The mass of a spurious minimum falls exponentially with β.
 	}
 }
 
@@ -142,7 +160,7 @@ func (e Evaluator) drawEnough(ctx context.Context, l engine.Learner, meanV float
 		}
 		all.add(more)
 		beta := float64(all.fitBeta(meanV, betaSteps)) / betaSteps
-		if _, _, noise := all.estimateExcess(beta); all.weigh(beta).ESS >= weighing.MinESS && noise <= toleratedNoise {
+		if _, _, noise := all.estimateExcess(beta, 1-beta, maxDeficit); all.weigh(beta).ESS >= weighing.MinESS && noise <= toleratedNoise {
 			break
 		}
 	}

@@ -43,10 +43,15 @@ func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, err
 	meanV, stdErrOfV := averageV(network, mixture)
 	blend := sample.describe(float64(sample.fitBeta(meanV, betaSteps)) / betaSteps)
 	ofMixture, _ := network.with(mixture).mean()
+	return e.describeCheck(blend, ofMixture, meanV, stdErrOfV), nil
+}
+
+// describeCheck returns the values of a record for a blend, from the NLL of the rows under the mixture and their mean of V.
+func (e Evaluator) describeCheck(blend *Blend, ofMixture, meanV, stdErrOfV float64) []runlog.Value {
 	gain, stdErr := -float64(blend.Beta*meanV)-blend.stateLogZ, blend.Beta*stdErrOfV // log p − log q = −βV − log Z
 	values := append(e.nllValues(ofMixture-gain, blend.Doubt != ""), runlog.Value{Key: logZKey, Number: blend.stateLogZ})
 	if !math.IsNaN(stdErr) {
 		values = append(values, runlog.Value{Key: GainKey, Number: beyondRounding(gain, stdErr)}, runlog.Value{Key: GainStdErrKey, Number: stdErr})
 	}
-	return values, nil
+	return values
 }

@@ -15,14 +15,18 @@ import (
 )
 
 // This file lets each component of the mixture keep its share in the blend. The blend multiplies the mass of component k by Zₖ, the mean of
-// exp(−βV) over its draws, and the factor Zₖ^(−1/(1−β)) on its weight undoes that. internal/model/DESIGN.md has the reasons.
+// exp(−βV) over its draws, and the factor Zₖ^(−1/γ) on its weight undoes that, for the power γ of the mixture in the blend.
+// internal/model/DESIGN.md has the reasons.
 
 const (
 	// toleratedNoise is a variance of the errors of the log Zₖ. It costs half as many nats.
 	toleratedNoise = 0.02
 	// No log Zₖ counts as more than maxDeficit below the median, or a component that the network rejects would take over the mixture.
 	maxDeficit = 5
-	// maxFactorPower bounds 1/(1−β).
+	// The annealed draws of such a component would have the heaviest weights under a correction. Its factors shrink less: neighbours share its
+	// errors but not their noise.
+	maxDeficitOfCorrection, noiseOfCorrection = 3, 0.25
+	// maxFactorPower bounds 1/γ.
 	maxFactorPower = 10
 )
 
@@ -30,13 +34,21 @@ const (
 // It has none if they make the validation rows less likely, beyond the error of log Z.
 func (e Evaluator) keepShares(s *blendSample, beta float64) (flat.Blending, *blendSample) {
 	plain := flat.Blending{Beta: beta}
-	excess, signal, noise := s.estimateExcess(beta)
+	power := model.MixturePowerOf(e.Model, plain)
+	deficit, countedNoise := float64(maxDeficit), 1.0
+	if model.IsCorrection(e.Model) {
+		deficit, countedNoise = maxDeficitOfCorrection, noiseOfCorrection
+	}
+	excess, signal, noise := s.estimateExcess(beta, power, deficit)
 	if signal <= 0 {
 		return plain, s
 	}
 	blending := flat.Blending{Beta: beta, LogFactors: make([]float32, model.CountBlendComponents(e.Model))}
 	for k, value := range excess {
-		blending.LogFactors[k] = float32(-value * signal / (signal + noise) * min(maxFactorPower, 1/(1-beta)))
+		blending.LogFactors[k] = float32(-value * signal / (signal + float64(countedNoise*noise)) * min(maxFactorPower, 1/power))
+	}
+	if model.IsCorrection(e.Model) {
+		e.rakeFactors(s, blending.LogFactors)
 	}
 	withFactors := e.applyFactors(s, blending)
 
@@ -51,13 +63,13 @@ func (e Evaluator) keepShares(s *blendSample, beta float64) (flat.Blending, *ble
 
 // estimateExcess returns each log Zₖ less their mean, for the components with two draws or more; nothing if no factors can act. It divides
 // their variance into signal and noise by comparing the halves of the draws, since heavy weights belie a standard error.
-func (s *blendSample) estimateExcess(beta float64) (excess map[int]float64, signal, noise float64) {
-	if beta == 0 || beta == 1 {
+func (s *blendSample) estimateExcess(beta, power, deficit float64) (excess map[int]float64, signal, noise float64) {
+	if beta == 0 || power == 0 {
 		return nil, 0, 0
 	}
 	logWeights := make([][]float64, slices.Max(s.components)+1)
 	for i, k := range s.components {
-		logWeights[k] = append(logWeights[k], -beta*s.v[i])
+		logWeights[k] = append(logWeights[k], s.logBase[i]-float64(beta*s.v[i]))
 	}
 	var measured []int
 	var logZ, counts, halfGaps []float64
@@ -69,7 +81,7 @@ func (s *blendSample) estimateExcess(beta float64) (excess map[int]float64, sign
 	if len(measured) < 2 {
 		return nil, 0, 0
 	}
-	floor := stats.Median(logZ) - maxDeficit
+	floor := stats.Median(logZ) - deficit
 	for i, k := range measured {
 		own := logWeights[k]
 		first, second := importance.LogMean(own[:len(own)/2]), importance.LogMean(own[len(own)/2:])
@@ -102,6 +114,6 @@ func (e Evaluator) applyFactors(s *blendSample, blending flat.Blending) *blendSa
 func (e Evaluator) measureFactors(states, logQ []float64, blending flat.Blending) []float64 {
 	added := model.ReweighMixture(e.Model, blending).LogDensities(states)
 	floats.Sub(added, logQ)
-	floats.Scale(1-blending.Beta, added)
+	floats.Scale(model.MixturePowerOf(e.Model, blending), added)
 	return added
 }

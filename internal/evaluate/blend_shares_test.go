@@ -109,20 +109,20 @@ func TestValidationRowsThatAgreeWithTheNetworkKeepItsShares(t *testing.T) {
 
 func TestExcessIsToldFromNoise(t *testing.T) {
 	const components, draws, beta = 400, 200, 0.5
-	s := &blendSample{}
+	s := &blendSample{logBase: make([]float64, components*draws)}
 	for i, logWeight := range rng.New(1, rng.Evaluate, 0, 0).Normals(components * draws) {
 		s.v, s.components = append(s.v, -(logWeight+float64(i%2*2))/beta), append(s.components, i%components)
 	}
 	// The log Z of every second component is 2 higher. The mean of n lognormal weights has the relative variance (e − 1)/n.
-	_, signal, noise := s.estimateExcess(beta)
+	_, signal, noise := s.estimateExcess(beta, 1-beta, maxDeficit)
 	if want := (math.E - 1) / draws; math.Abs(signal-1) > 0.05 || math.Abs(noise/want-1) > 0.3 {
 		t.Errorf("signal %g and noise %g, want 1 and %g", signal, noise, want)
 	}
 
 	// The network rejects the first component, and the second has too few draws.
-	s = &blendSample{v: []float64{1e4, 1e6, -9, 0, 0, 0, 0, 0, 0}, components: []int{0, 0, 1, 2, 2, 3, 3, 4, 4}}
+	s = &blendSample{logBase: make([]float64, 9), v: []float64{1e4, 1e6, -9, 0, 0, 0, 0, 0, 0}, components: []int{0, 0, 1, 2, 2, 3, 3, 4, 4}}
 	const share = maxDeficit / 4.0
-	if excess, _, _ := s.estimateExcess(beta); !maps.Equal(excess, map[int]float64{0: -3 * share, 2: share, 3: share, 4: share}) {
+	if excess, _, _ := s.estimateExcess(beta, 1-beta, maxDeficit); !maps.Equal(excess, map[int]float64{0: -3 * share, 2: share, 3: share, 4: share}) {
 		t.Errorf("%v, want the first component %d below the last three", excess, maxDeficit)
 	}
 }

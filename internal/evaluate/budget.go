@@ -25,6 +25,9 @@ const (
 // row, and twice that if the loss has ∇E in it.
 func (e Evaluator) trainingGradients(steps int) float64 {
 	c := e.Config
+	if c.Loss.DrawsBase() {
+		return float64(steps) * 1.5 * model.RowsOfCorrection * float64(c.Train.Batch)
+	}
 	if !c.Loss.Chains() {
 		return float64(steps) * 3 * float64(c.Train.Batch)
 	}

@@ -151,6 +151,7 @@ func (e plainRecipe) measure(ctx context.Context, b *backend.Backend, w model.Sn
 		optional(e.evaluator.classify(ev))
 		e.evaluator.compareImages(ev)
 		e.evaluator.detect(ev)
+		e.evaluator.compareClusters(ev)
 		optional(e.evaluator.measureCopies(ev))
 		optional(ev.finishMMD())
 		ev.finishMMD = nil
@@ -225,7 +226,7 @@ func (e Evaluator) drawSamples(ctx context.Context, b *backend.Backend, w model.
 		}
 		o.Stop = e.untilPrecise(o.Stop, settings.Samples, draws*o.Gap)
 	}
-	if e.Missing == nil { // without the rows, only the ladder measures log Z
+	if e.Missing == nil || model.IsCorrection(e.Model) { // Without the rows, only the ladder measures log Z of other models.
 		o = model.Directly(o)
 	}
 	draw := func() (*model.Samples, error) { return e.Sampler().Sample(ctx, b, w, model.KeepingLadders(o)) }

@@ -83,6 +83,7 @@ type Evaluation struct {
 	Rules      []string           `json:"rules,omitempty"`            // that the samples of a table keep, as model.rules takes them
 	Estimates  []Estimate         `json:"simple_estimates,omitempty"` // the same rows under each baseline
 	Outside    *float64           `json:"samples_outside"`            // share of the samples far outside of all data
+	ClusterTV  *float64           `json:"cluster_tv,omitempty"`       // of a blend: total variation between the shares of ten clusters among samples and training rows
 	Troubles   []progress.Trouble `json:"troubles,omitempty"`         // problems at the end of the training
 	Advice     []string           `json:"advice,omitempty"`           // certain problems of the model, and what to change
 

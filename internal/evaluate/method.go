@@ -54,6 +54,8 @@ func (e Evaluator) describeModel(ev *Evaluation) string {
 	case e.Field() != nil:
 	case c.Model.Base == "flat":
 		text += ", inside a wall that confines the states far from the rows"
+	case model.IsCorrection(e.Model):
+		text += ", which corrects a Student mixture of the training rows"
 	case c.Model.Base == "student":
 		text += ", added to the energy of a fitted Student distribution"
 	case c.Model.Base == "none":
@@ -61,7 +63,9 @@ func (e Evaluator) describeModel(ev *Evaluation) string {
 	case c.Model.Base != "":
 		text += ", on the fitted base " + c.Model.Base
 	}
-	if IsOfBlend(ev) {
+	if IsOfBlend(ev) && model.IsCorrection(e.Model) {
+		text += fmt.Sprintf(" with the factor β = %.2f, chosen on held-out rows", ev.Blend.Beta)
+	} else if IsOfBlend(ev) {
 		text += fmt.Sprintf(". The model is its geometric blend with a Student mixture of the training rows, where the network has the weight β = %.2f, chosen on held-out rows", ev.Blend.Beta)
 	}
 	if c.Train.Params != "" {
@@ -170,7 +174,7 @@ func describeSchedule(s schedules.Config) string {
 	if s.Kind == "constant" {
 		return fmt.Sprintf("%.3g", s.Start)
 	}
-	return fmt.Sprintf("at most %.3g (schedule: %s)", highestRate(s), s.Kind)
+	return fmt.Sprintf("at most %.3g (schedule: %s)", s.Highest(), s.Kind)
 }
 
 func (ev *Evaluation) describeMeasurement() string {

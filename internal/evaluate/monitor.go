@@ -14,6 +14,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/contexts"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
@@ -29,6 +30,7 @@ type Monitor struct {
 	sampler    *engine.Sampler
 	draws      *mixtureDraws
 	blendDraws *model.BlendDraws // see [Monitor.checkBlend]
+	path       *weighing.Path    // see [Monitor.checkCorrection]
 	solver     *contexts.Solver  // of a conditional model
 	ranking    *contexts.Ranking
 	loss       *engine.FixedLoss // of a field
@@ -43,6 +45,9 @@ type Monitor struct {
 func (m *Monitor) Close() {
 	if m.sampler != nil {
 		m.sampler.Close()
+	}
+	if m.path != nil {
+		m.path.Close()
 	}
 	if m.solver != nil {
 		m.solver.Close()
@@ -127,6 +132,9 @@ func (m *Monitor) likelihood(ctx context.Context, e Evaluator, b *backend.Backen
 		return nil, err
 	}
 	if model.HasStudentBase(e.Model) && model.WhyNoBlend(e.Model) == "" { // The key is not asked, since it changes no weight.
+		if model.IsCorrection(e.Model) {
+			return m.checkCorrection(ctx, e, b, l)
+		}
 		if values, err := m.checkBlend(e, l); values != nil || err != nil {
 			return values, err
 		}

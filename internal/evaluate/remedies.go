@@ -1,11 +1,10 @@
 package evaluate
 
 import (
-	"slices"
-
 	"github.com/kelvin-ebm/kelvin/internal/evaluate/progress"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/support/advice"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // remedies are alternative changes to an experiment. None of them is set already, and the experiment accepts each. They follow from the
@@ -80,7 +79,7 @@ func unfreezing(c *experiment.Config) (r remedies) {
 	if c == nil {
 		return remedies{progress.LowerRate(0)}
 	}
-	if s := c.Sampler; s.Kind == "mala" && s.Mass == nil && c.Data.Path != "" && slices.Contains([]string{"gaussian", "flat", "student"}, c.Model.Base) && !c.Tempering.OnNoise() {
+	if s := c.Sampler; s.Kind == "mala" && s.Mass == nil && c.Data.Path != "" && (c.Model.Base == "gaussian" || models.HasWall(c.Model.Base)) && !c.Tempering.OnNoise() {
 		r = remedies{advice.Set("sampler.mass", "data").Explain("which gives each coordinate its own step")}
 	}
 	r = append(r, progress.LowerRate(c.Optimizer.LR.Start))

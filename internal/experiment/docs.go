@@ -42,7 +42,7 @@ func docs() map[string]keyDoc {
 
 		"model":      {text: "the energy E(x) = f(x), or f(x) − log q(x) with a base q that is fitted to the data; p(x) ∝ exp(−E(x))"},
 		"model.kind": {text: "a network, or an analytic energy", oneOf: namesOf("model")},
-		"model.base": {text: "flat: E = f where the rows are, with a wall beyond them; student: the same, plus the energy of one Student distribution of the rows; gaussian, mixture: E = f − log q with q fitted to the data; sites: the same with independent sites; none: E = f; auto: with data.context, gaussian or mixture", follows: "data.dataset, data.context, model.kind, tempering.path and tempering.rungs", oneOf: models.Bases()},
+		"model.base": {text: "flat: E = f where the rows are, with a wall beyond them; student: the same, plus the energy of one Student distribution of the rows; student_mixture: or of a large mixture of them; gaussian, mixture: E = f − log q with q fitted to the data; sites: the same with independent sites; none: E = f; auto: with data.context, gaussian or mixture", follows: "data.dataset, data.context, model.kind, tempering.path and tempering.rungs", oneOf: models.Bases()},
 
 		"loss":      {text: "the training objective; each kind has its own keys"},
 		"loss.kind": {text: "the objective that is minimised", oneOf: losses.KindNames()},

@@ -34,6 +34,7 @@ type Parts struct {
 	Rows    *datasets.Dataset // for the training; only those with a Validation are validated
 	Cache   *sync.Map         // of what has been measured of these
 
+	HasSteps  bool // it brings a loss or a kernel, which the loss of a correction would not call
 	NeedsMass bool // the columns of the rows differ too much for chains without sampler.mass
 	// Loop says that the program sets the weights itself. It relies on the shape of the states, so a mixture does not shorten the ladder, and
 	// is the reference only with LoopMixture.
@@ -42,8 +43,10 @@ type Parts struct {
 
 // Start describes the weights of a warm start. It is zero for none.
 type Start struct {
-	Base    string          // their model.base, if that is flat, student, mixture, gaussian or sites
+	Base    string          // their model.base, if that is flat, student, student_mixture, mixture, gaussian or sites
 	Scaling datasets.Affine // of their rows
+	// Network is the model section with which they were trained. It is empty if their file does not say, and nil without first weights.
+	Network *models.Config
 	// OnNoise says that they belong to noise levels, and OnTemperatures that they do not.
 	OnNoise, OnTemperatures bool
 }

@@ -12,9 +12,12 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/goccy/go-yaml"
+
 	"github.com/kelvin-ebm/kelvin/internal/data/rowset"
 	"github.com/kelvin-ebm/kelvin/internal/support/lazyregexp"
 	"github.com/kelvin-ebm/kelvin/pkg/datasets"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // Marshal writes the experiment as YAML with all keys and their values, after a comment with the version of the format. Parse reads it back
@@ -311,4 +314,13 @@ func Section(c *Config, name string) (string, error) {
 		}
 	}
 	return out.String(), nil
+}
+
+// ParseNetwork is the inverse of [Section] for the model. The result is empty for a text that this version cannot read: it only suggests defaults.
+func ParseNetwork(text string) *models.Config {
+	var section models.Config
+	if err := yaml.Unmarshal([]byte(text), &section); err != nil {
+		return &models.Config{}
+	}
+	return &section
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/kelvin-ebm/kelvin/pkg/losses"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // This file has the rule for how much of the recipe of dense networks the keys of an experiment allow.
@@ -49,7 +50,7 @@ func FindLevel(c *Config) (level Level, obstacle string) {
 		return RecipeAllowsMixture, "tempering.reference: " + t.Reference
 	case !l.Chains() && !isPlain:
 		return RecipeMixture, "loss.kind: " + l.Kind
-	case m.Base != flatBase && m.Base != studentBase:
+	case !models.HasWall(m.Base):
 		return RecipeMixture, "model.base: " + m.Base
 	case !hasKnownUnits:
 		return RecipeWall, "loss.kind: " + l.Kind
@@ -73,10 +74,13 @@ func (c *Config) nameBareMethod() string {
 	return "loss.kind: " + c.Loss.Kind
 }
 
-// validateStudent checks what model.base: student depends on.
+// validateStudent checks what the bases of Student distributions depend on, and the loss that needs one.
 func (c *Config) validateStudent() (errs clashes) {
 	isPlain := c.HasFreeReference() && (c.Loss.Chains() || c.Train.Whiten != nil) && len(c.Model.Periodic) == 0 && c.Model.Transform != "auto"
-	errs.when(c.Model.Base == studentBase && !isPlain, "model.base: student needs a plain energy of real numbers without periods, and a loss that fits its density: use flat or gaussian")
+	base := c.Model.Base
+	errs.when((base == studentBase || base == largeBase) && !isPlain, "model.base: %s needs a plain energy of real numbers without periods, and a loss that fits its density: use flat or gaussian", base)
+	errs.when(c.Loss.DrawsBase() && base != largeBase && !c.Model.IsField() && !c.Data.Discrete(), "loss.kind: %s needs a dense network of real numbers on model.base: %s, and the base is %s: use %s, or that base",
+		c.Loss.Kind, largeBase, cmp.Or(base, "none"), temperedCD)
 	return errs
 }
 

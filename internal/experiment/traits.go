@@ -14,8 +14,8 @@ const (
 	shortRun    = "short_run"
 	customLoss  = "custom"
 
-	flatBase, studentBase = "flat", "student"
-	mixtureReference      = "mixture"
+	flatBase, studentBase, largeBase = "flat", "student", "student_mixture"
+	mixtureReference                 = "mixture"
 )
 
 // TakesBound reports whether a step can be bounded by how much it changes the model: one shard must have both the gradient and the negatives.

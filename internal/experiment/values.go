@@ -1,7 +1,9 @@
 package experiment
 
 import (
+	"maps"
 	"reflect"
+	"slices"
 	"strings"
 	"sync"
 )
@@ -60,6 +62,11 @@ func (c *Config) HasDefault(path string) bool {
 
 // IsGiven reports whether the value of a key is the user's.
 func (c *Config) IsGiven(path string) bool { return c.IsSet(path) && !c.HasDefault(path) }
+
+// ListGivenKeys returns the paths of the keys for which [Config.IsGiven] holds, in any order.
+func (c *Config) ListGivenKeys() []string {
+	return slices.DeleteFunc(slices.Collect(maps.Keys(keyFields())), func(path string) bool { return !c.IsGiven(path) })
+}
 
 // Line returns the line of the experiment's file that sets a key. ok is false if the key is not set, or if a program or a flag sets it or a
 // part of it.

@@ -62,8 +62,8 @@ func describeLarge(m *Model, to *ask.Model) {
 		return
 	}
 	to.Large = m.studentMixtures().largeMixture()
-	if blending := BlendingOf(m); to.Large != nil && blending != nil && blending.Beta < 1 {
-		to.Blend = &ask.Blend{Network: withoutBlend(m.chains.Spec).Energy(), Blending: *blending}
+	if blending := BlendingOf(m); to.Large != nil && blending != nil && MixturePowerOf(m, *blending) > 0 {
+		to.Blend = &ask.Blend{Network: m.blendedEnergy(), Blending: *blending, Power: MixturePowerOf(m, *blending)}
 	}
 }
 

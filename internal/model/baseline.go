@@ -21,12 +21,14 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// This file has the two Student mixtures of a plain energy. The large one is its baseline and a part of its blend. The other has one
-// component, whose energy is added to the network under model.base: student. internal/model/DESIGN.md has the reasons.
+// This file has the two Student mixtures of a plain energy. The large one is its baseline and a part of its blend. Under
+// model.base: student_mixture it is the base too. The other has one component, whose energy is added to the network under model.base: student.
+// internal/model/DESIGN.md has the reasons.
 
 const (
 	flatBase    = "flat"
 	studentBase = "student"
+	largeBase   = "student_mixture"
 )
 
 // studentState has the two.
@@ -44,13 +46,17 @@ type studentMixtures struct {
 
 func (m *Model) studentMixtures() studentMixtures { return studentMixtures{&m.students, m} }
 
-// HasStudentBase reports whether a model has model.base: student.
+// HasStudentBase reports whether a model has model.base: student or student_mixture.
 func HasStudentBase(m *Model) bool { return m.students.base != nil }
 
 // setLarge takes the large mixture of a trained model. A new one that may become a blend fits it when it is first needed.
 func (st studentMixtures) setLarge() {
 	m := st.model
 	st.known = &blendMemos{}
+	if IsCorrection(m) {
+		st.large = func(em.Device) *students.Mixture { return st.base }
+		return
+	}
 	if m.facts != nil {
 		st.large = func(em.Device) *students.Mixture { return m.facts.large }
 		return
@@ -118,7 +124,8 @@ func FitBaseline(m *Model) (*students.Mixture, error) {
 	if !m.studentMixtures().hasLargeBaseline() {
 		return nil, nil
 	}
-	if large := m.studentMixtures().largeMixture(); large != nil && m.Config.Loss.DataNoise == 0 {
+	isOfOtherRows := IsCorrection(m) && m.Config.Train.WarmBase == keepBase
+	if large := m.studentMixtures().largeMixture(); large != nil && m.Config.Loss.DataNoise == 0 && !isOfOtherRows {
 		return large, nil
 	}
 	return m.students.known.baseline.Of(nil, "", func() (*students.Mixture, error) {
@@ -187,12 +194,16 @@ func (st studentMixtures) ofStates(q *students.Mixture) *students.Mixture {
 	return students.New(p)
 }
 
-// setStudentBase adds the energy of one Student distribution to the network of the chains, if the model has that base. stored has the
-// constants of a trained model, or is nil.
+// setStudentBase adds the energy of one Student distribution, or of the large mixture, to the network of the chains, if the model has such a
+// base. stored has the constants of a trained model, or is nil.
 func (m plainRecipe) setStudentBase(spec *engine.Spec, stored *Constants) (err error) {
 	switch {
 	case stored != nil:
 		m.model.students.base = stored.student
+	case m.model.Config.Model.Base == largeBase:
+		if m.model.students.base, err = m.model.studentMixtures().fitLarge(m.model.Config.Loss.DataNoise, nil); err != nil {
+			return advice.Keyf("model.base", "student_mixture: %w; use flat", err)
+		}
 	case m.model.Config.Model.Base == studentBase:
 		if m.model.students.base, err = m.model.studentMixtures().fitBase(); err != nil {
 			return advice.Keyf("model.base", "student: %w; use flat", err)

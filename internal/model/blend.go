@@ -27,9 +27,15 @@ const BlendKey = "model.blend"
 // that a mixture has after "base.".
 const blendPrefix = constantsPrefix + "blend."
 
+// blendFactors takes the place of the mixture if that is the base, see [IsCorrection].
+const blendFactors = blendPrefix + "log_factors"
+
 // describeBlend returns what follows the energy of the network in the metadata of a file with the tensors of a blend.
 func describeBlend(tensors []checkpoint.Tensor) string {
 	const formula = "; the model is blend.beta E(x) - (1 - blend.beta) log q(z), "
+	if tensors[1].Name == blendFactors {
+		return "; the model is blend.beta (E(x) + log t(z)) - log q(z), where q is t with blend.log_factors added to its log weights"
+	}
 	if tensors[1].Name == blendPrefix+studentBase {
 		return formula + "where q is blend.student" + studentsFormula
 	}
@@ -101,16 +107,43 @@ func SmallBaseline(m *Model) *models.NormalMixture {
 
 // BlendSpec returns chains of the model with the energy of a blend of its network. [WhyNoBlend] must have no objection.
 func BlendSpec(m *Model, spec engine.Spec, blending flat.Blending) engine.Spec {
-	spec = withoutBlend(spec)
-	spec.Network = flat.Blend{Network: spec.Network, Wall: spec.Wall(), Mixture: ReweighMixture(m, blending), Blending: blending}
-	spec.Base = nil
+	spec.Network, spec.Base = m.newBlend(m.blendedNetwork(), withoutBlend(spec).Wall(), blending), nil
 	return spec
+}
+
+// newBlend returns the blend of a network that stands for [Model.blendedNetwork].
+func (m *Model) newBlend(network models.Energy, wall flat.Base, blending flat.Blending) flat.Blend {
+	blend := flat.Blend{Network: network, Wall: wall, Mixture: ReweighMixture(m, blending), Blending: blending}
+	if IsCorrection(m) {
+		blend.Corrected = m.students.base
+	}
+	return blend
+}
+
+// blendedNetwork returns what β multiplies, without the wall: the network with its base, or a correction by itself.
+func (m *Model) blendedNetwork() models.Energy {
+	if IsCorrection(m) {
+		return m.Network.(models.Energy)
+	}
+	return withoutBlend(m.chains.Spec).Network
+}
+
+// blendedEnergy is [Model.blendedNetwork] with the wall.
+func (m *Model) blendedEnergy() models.Energy {
+	spec := withoutBlend(m.chains.Spec)
+	spec.Network = m.blendedNetwork()
+	return spec.Energy()
+}
+
+// MixturePowerOf returns the power of the mixture's density in that of a blend of the model.
+func MixturePowerOf(m *Model, blending flat.Blending) float64 {
+	return blending.MixturePower(IsCorrection(m))
 }
 
 // withoutBlend is the inverse of [BlendSpec]. It returns other chains as they are.
 func withoutBlend(spec engine.Spec) engine.Spec {
 	if blend, ok := spec.Network.(flat.Blend); ok {
-		spec.Network = blend.Network
+		spec.Network = models.WithDensity(blend.Network, blend.Corrected)
 		spec.Base = blend.Wall
 	}
 	return spec
@@ -186,8 +219,9 @@ func WithRows(m *Model) (*Model, error) {
 // blendLearner is a learner whose energies are those of a blend of its network.
 type blendLearner struct {
 	engine.Learner
-	mixture  BlendMixture // with the factors
-	blending flat.Blending
+	mixture   BlendMixture // with the factors
+	corrected BlendMixture // without them, if it is in the energies of the Learner; else nil
+	blending  flat.Blending
 }
 
 func (l blendLearner) Energies(x []float32) ([]float64, error) {
@@ -198,8 +232,12 @@ func (l blendLearner) Energies(x []float32) ([]float64, error) {
 	if err != nil {
 		return nil, err
 	}
+	states := backend.To64(x)
+	if l.corrected != nil {
+		floats.Add(energies, l.corrected.LogDensities(states))
+	}
 	floats.Scale(l.blending.Beta, energies)
-	floats.AddScaled(energies, l.blending.Beta-1, l.mixture.LogDensities(backend.To64(x)))
+	floats.AddScaled(energies, -l.blending.MixturePower(l.corrected != nil), l.mixture.LogDensities(states))
 	return energies, nil
 }
 
@@ -213,7 +251,11 @@ func LearnerFor(m *Model, l engine.Learner) engine.Learner {
 
 // BlendLearner returns a learner with the weights of l whose energies are those of a blend of them.
 func BlendLearner(m *Model, l engine.Learner, blending flat.Blending) engine.Learner {
-	return blendLearner{Learner: NetworkLearner(l), mixture: ReweighMixture(m, blending), blending: blending}
+	blend := blendLearner{Learner: NetworkLearner(l), mixture: ReweighMixture(m, blending), blending: blending}
+	if IsCorrection(m) {
+		blend.corrected = m.students.base
+	}
+	return blend
 }
 
 // NetworkLearner is the inverse of [LearnerFor]: its energies are those of the network alone.
@@ -231,6 +273,11 @@ func (m *Model) blendTensors() []checkpoint.Tensor {
 		return nil
 	}
 	out := []checkpoint.Tensor{{Name: blendPrefix + "beta", Shape: []int{}, Data: []float64{blending.Beta}}}
+	if IsCorrection(m) {
+		logFactors := make([]float32, CountBlendComponents(m))
+		copy(logFactors, blending.LogFactors)
+		return append(out, checkpoint.Tensor{Name: blendFactors, Shape: []int{len(logFactors)}, Data: logFactors})
+	}
 	if numbers := m.studentMixtures().largeMixture().Reweigh(blending.LogFactors).Numbers(); numbers != nil {
 		return append(out, checkpoint.Tensor{Name: blendPrefix + studentBase, Shape: []int{len(numbers)}, Data: numbers})
 	}

@@ -51,6 +51,8 @@ func (sm Sampler) sampleByWeights(ctx context.Context, b *backend.Backend, w Sna
 	switch ladder := o.evaluated.Ladder; {
 	case BlendingOf(m) != nil:
 		states, found, err = weighing.Sample(ctx, b, describeForWeighing(m, w, *m.blending), n, stream, o.evaluated.Weighed)
+	case IsCorrection(m) && WhyNoBlend(m) == "":
+		states, found, err = weighing.Sample(ctx, b, describeForWeighing(m, w, flat.Blending{Beta: 1}), n, stream, o.evaluated.Weighed)
 	case ladder == nil || n < minWeighedSamples || !(ladder.BridgeErr > 0 && ladder.BridgeErr <= maxLadderError):
 	case m.Config.Sampler.Adjusted() && m.studentMixtures().largeMixture() != nil && WhyNoBlend(m) == "":
 		states, found, err = weighing.SampleInsteadOfLadder(ctx, b, describeForWeighing(m, w, flat.Blending{Beta: 1}), n, stream, ladder.Bridge, ladder.BridgeErr)
@@ -80,7 +82,7 @@ func describeForWeighing(m *Model, w Snapshot, blending flat.Blending) weighing.
 	start.Weights = slices.Clone(start.Weights)
 	floats.Scale(defensiveFactor, start.Weights[:start.Defensive])
 	floats.Scale(1/floats.Sum(start.Weights), start.Weights)
-	blend := weighing.Blend{Network: withoutBlend(m.chains.Spec).Energy(), Theta: w.Theta, Blending: blending, Mixture: SmallBaseline(m), Start: &start,
+	blend := weighing.Blend{Network: m.blendedEnergy(), IsCorrection: IsCorrection(m), Theta: w.Theta, Blending: blending, Mixture: SmallBaseline(m), Start: &start,
 		Coordinates: m.coordinates, Bounds: m.bounds(), LogZOffset: LogZOffset(m)}
 	if large := m.studentMixtures().largeMixture(); large != nil {
 		blend.Mixture = large

@@ -68,6 +68,9 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 	if err := cfg.CheckChosen(); err != nil {
 		return nil, err
 	}
+	if o.Kernel != nil {
+		cfg = recipes.WithOwnKernel(cfg)
+	}
 	own, err := recipes.WithParts(cfg, network, loss, o.Data)
 	if err != nil {
 		return nil, err
@@ -166,7 +169,7 @@ func build(cfg *experiment.Config, o Own, given *Constants, facts *Facts, rows b
 		return nil, err
 	}
 	m.studentMixtures().setLarge()
-	if err := m.checkBlend(); err != nil {
+	if err := cmp.Or(m.checkBaseDraws(), m.checkBlend()); err != nil {
 		return nil, err
 	}
 	return m, nil

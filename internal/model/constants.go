@@ -45,7 +45,7 @@ type Constants struct {
 	// ellipsoid holds the training rows, and has their covariance; nil for none. It replaces flat, which is only kept for earlier readers.
 	// With Mixture, the network gets its states projected onto it, and not whitened.
 	ellipsoid flat.Base
-	student   *students.Mixture // a factor on that q under model.base: student; else nil
+	student   *students.Mixture // a factor on that q under model.base: student or student_mixture; else nil
 	// refit asks a build to fit flat, ellipsoid and domain to its own rows, see [BuildWarm].
 	refit      bool
 	domain     *domain.Domain        // of z; nil for all of space. Base ignores its closed intervals
@@ -173,9 +173,9 @@ func (c Constants) formula() (base, energy string) {
 	case c.channels != nil:
 		return "gaussian", "E(x) = f(z) - log N(z; base.mean, base.std) - log |det dz/du|, z = channels(u), u = (x - data.shift) * data.scale"
 	case c.student != nil:
-		c.student = nil
+		base, c.student = nameStudentBase(c.student), nil
 		_, alone := c.formula()
-		return studentBase, alone + "; f(z) is the network less log t(z), where t is base.student" + studentsFormula
+		return base, alone + "; f(z) is the network less log t(z), where t is base.student" + studentsFormula
 	case c.ellipsoid != nil:
 		return "flat", "E(x) = (f(z) + 2 max(0, r - radius)^2)" + scalingFormula + ellipsoidFormula
 	case c.flat != nil:
@@ -220,7 +220,7 @@ func (c Constants) metadata() map[string]string {
 			out[t.Name] = string(t.Data.([]byte))
 		case len(t.Shape) == 0:
 			out[t.Name] = strconv.FormatFloat(values[0], 'g', -1, 64)
-		case len(values) <= listedNumbers, t.Name == baseEllipsoid, t.Name == baseStudent, (t.Name == baseFactors || t.Name == covarianceKey || slices.Contains(ofContext, t.Name)) && len(values) <= listedFactors:
+		case len(values) <= listedNumbers, t.Name == baseEllipsoid, t.Name == baseStudent && base == studentBase, (t.Name == baseFactors || t.Name == covarianceKey || slices.Contains(ofContext, t.Name)) && len(values) <= listedFactors:
 			text, _ := json.Marshal(values) // cannot fail, since all are finite
 			out[t.Name] = string(text)
 		}
@@ -272,7 +272,7 @@ func TakeConstants(tensors []checkpoint.Tensor, metadata map[string]string) (res
 		return rest, nil, nil // Kelvin always writes both
 	}
 	if metadata[baseWeights] != "" && (found[baseFactors] == nil || found[baseMeans] == nil) || metadata[baseKey] == scalesBase && found[scalesKey] == nil ||
-		(metadata[baseKey] == flatBase || metadata[baseKey] == studentBase) && found[baseFlat] == nil {
+		models.HasWall(metadata[baseKey]) && found[baseFlat] == nil || metadata[baseKey] == largeBase && found[baseStudent] == nil {
 		return rest, nil, nil // the base was too large for the metadata
 	}
 	c = &Constants{Data: datasets.Affine{Shift: found[dataShift], Scale: found[dataScale]}, flat: found[baseFlat], ellipsoid: found[baseEllipsoid], Sites: found[baseLogs], Fitted: found[fittedKey], Temperature: 1}

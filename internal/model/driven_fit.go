@@ -27,7 +27,7 @@ func (m *Model) FitOf(saved *Facts) (*Facts, error) {
 	}
 	fit, c := *own, saved.Constants
 	sameStates := saved.Data.Dim == own.Data.Dim && len(saved.Sites) == len(own.Sites)
-	if !sameStates || !haveSameWalls(c, own.Constants) || (c.student == nil) != (own.Constants.student == nil) || len(c.Sites) != len(own.Constants.Sites) {
+	if !sameStates || !haveSameWalls(c, own.Constants) || nameStudentBase(c.student) != nameStudentBase(own.Constants.student) || len(c.Sites) != len(own.Constants.Sites) {
 		return nil, ErrOtherBase
 	}
 	fit.Gaussian, fit.Sites = saved.Gaussian, slices.Clone(saved.Sites)

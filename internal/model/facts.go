@@ -95,7 +95,7 @@ func (f *Facts) tensors() ([]checkpoint.Tensor, error) {
 		add(factsReference+baseWidths, q.Widths)
 		add(factsReference+factsDefensive, []float64{float64(q.Defensive)})
 	}
-	if numbers := f.large.Numbers(); numbers != nil {
+	if numbers := f.large.Numbers(); numbers != nil && f.large != f.Constants.student {
 		out = append(out, checkpoint.Tensor{Name: factsLarge, Shape: []int{len(numbers)}, Data: numbers})
 	}
 	return out, nil
@@ -166,7 +166,9 @@ func DecodeFacts(tensors []checkpoint.Tensor) (*Facts, error) {
 	if f.reference, err = decodeReference(rest, rank); err != nil {
 		return fail(fmt.Errorf("reference: %w", err))
 	}
-	if slices.ContainsFunc(rest, func(t checkpoint.Tensor) bool { return t.Name == factsLarge }) {
+	if nameStudentBase(constants.student) == largeBase {
+		f.large = constants.student
+	} else if slices.ContainsFunc(rest, func(t checkpoint.Tensor) bool { return t.Name == factsLarge }) {
 		numbers, err := checkpoint.Values[float32](rest, factsLarge, -1)
 		if err == nil {
 			f.large, err = students.Parse(numbers, f.Data.Dim)

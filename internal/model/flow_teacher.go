@@ -78,6 +78,7 @@ func (m *Model) dataConfig(b *backend.Backend) engine.DataConfig {
 		}
 		cfg = cfg.WithEnergyOf(chains)
 	}
+	cfg.Correction = m.describeCorrection()
 	if m.teacher != nil {
 		cfg.Coupling = m.teacher.Coupling(b)
 	}

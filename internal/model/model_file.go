@@ -30,6 +30,9 @@ type ModelFile struct {
 	checkpoint string                              // see [MarkCheckpoint]
 }
 
+// networkKey, in the metadata, has [ModelFile.Network].
+const networkKey = constantsPrefix + "network"
+
 // checkpointKey, in the metadata of a file in the folder of an unfinished run, has the digest of the checkpoint with the same weights.
 const checkpointKey = constantsPrefix + "checkpoint"
 
@@ -135,7 +138,7 @@ func (m *ModelFile) write(path string, more []checkpoint.Tensor) error {
 		metadata[checkpointKey] = m.checkpoint
 	}
 	if m.Network != "" {
-		metadata[constantsPrefix+"network"] = m.Network
+		metadata[networkKey] = m.Network
 	}
 	params := m.Params
 	if slices.ContainsFunc(params, isAdded) {

@@ -147,7 +147,7 @@ func (m plainRecipe) readEnclosedRows() (n int, read func(out []float64, k int))
 	return len(rows), func(out []float64, k int) { augmented(out, rows[k]) }
 }
 
-// setFlatBase fits the wall of model.base: flat or student, or takes that of a trained model. It ignores coordinates with two bounds, unless
+// setFlatBase fits the wall of a model.base that has one, or takes that of a trained model. It ignores coordinates with two bounds, unless
 // the ladder starts from a mixture, whose defensive components must reach the wall however far these bounds are.
 func (m plainRecipe) setFlatBase(spec *engine.Spec, stored *Constants) error {
 	bounds := m.model.domain
@@ -160,7 +160,7 @@ func (m plainRecipe) setFlatBase(spec *engine.Spec, stored *Constants) error {
 		m.model.ellipsoid = stored.ellipsoid
 	case m.model.molecule != nil:
 		m.model.wall = m.model.molecule.Wall().Sphere()
-	case (base == flatBase || base == studentBase) && !bounds.Compact():
+	case models.HasWall(base) && !bounds.Compact():
 		q, err := m.model.gaussian(1)
 		if err != nil {
 			return advice.Keyf("data", "%w", err)
@@ -297,6 +297,8 @@ func addedBase(m *Model) string {
 	const alone = "; with model.base: flat it is the network alone"
 	switch {
 	case !m.Config.Model.FromFile() && !m.Own:
+	case IsCorrection(m):
+		return "the model is a fitted mixture of Student distributions, which your network corrects" + alone
 	case m.students.base != nil && m.Config.Model.Blend:
 		return "the model is the blend of a fitted mixture with your network and the energy of one Student distribution" + alone
 	case m.students.base != nil:

@@ -57,7 +57,10 @@ func CountWork(ctx context.Context, m *Model) (work StateWork, err error) {
 	if work.fixed, err = models.FixedBytes(b, m.Network); err != nil {
 		return work, err
 	}
-	if q := ReferenceMixture(m); q != nil {
+	if m.Config.Loss.DrawsBase() {
+		work.products, work.multiplyAdds = RowsOfCorrection*work.products, RowsOfCorrection*work.multiplyAdds
+		work.ofNetwork = work.products
+	} else if q := ReferenceMixture(m); q != nil {
 		work.products += len(q.Factors) * q.Dim()
 		work.multiplyAdds += len(q.Factors) * len(q.Factors[0])
 	}
@@ -117,7 +120,7 @@ func (work StateWork) Plan(m *Model, replicas int, measured *tempering.Round, jo
 		}
 	} else {
 		_, energy := m.Network.(models.Energy)
-		e.Layout.Chains, e.Exchange, e.Twice, e.OnAll = 0, "state", energy, true
+		e.Layout.Chains, e.Exchange, e.Twice, e.OnAll = 0, "state", energy && !cfg.Loss.DrawsBase(), true
 	}
 	if measured != nil {
 		if n := len(measured.Rejections) + 1; n != e.Layout.Rungs {

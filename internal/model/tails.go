@@ -46,11 +46,15 @@ func (tf tailsFitter) describe(blending *flat.Blending) tails.Model {
 	m := tf.model
 	spec := withoutBlend(m.chains.Spec)
 	enclose := func(network models.Energy) models.Energy {
-		whole := spec
-		if whole.Network = network; blending != nil {
-			whole = BlendSpec(m, whole, *blending)
+		if blending != nil {
+			return m.newBlend(network, spec.Wall(), *blending)
 		}
+		whole := spec
+		whole.Network = network
 		return whole.Energy()
+	}
+	if blending != nil {
+		spec.Network = m.blendedNetwork()
 	}
 	isStructured := func() (bool, error) {
 		if blending != nil || m.students.base != nil {

@@ -22,6 +22,7 @@ func BuildWarm(cfg *experiment.Config, o Own, params string) (*Model, error) {
 	o.params = params
 	stored := earlier.constants
 	o.like = earlier.names
+	cfg = onNetworkOf(earlier, cfg)
 	if cfg.Recipe().Kind == Scales {
 		cfg = onLevelsOf(stored, cfg)
 	}
@@ -117,6 +118,7 @@ func (ws warmStart) describeChanges() string {
 // OnBaseOfWarmStart returns the experiment with the default base of train.params, for a cluster, which stores it before its replicas build
 // the model. If the rows cannot be read here, these choose train.warm_base, within the same kind of base.
 func OnBaseOfWarmStart(cfg *experiment.Config) *experiment.Config {
+	cfg = onNetworkOf(earlierWeights(cfg, ""), cfg)
 	warm := onBaseOf(earlierWeights(cfg, "").constants, cfg)
 	if warm.Train.WarmBase != autoBase {
 		return warm
@@ -140,6 +142,14 @@ func onBaseOf(stored *Constants, cfg *experiment.Config) *experiment.Config {
 		return cfg
 	}
 	return recipes.WithStart(cfg, base, stored.Data)
+}
+
+// onNetworkOf returns the experiment with the default shape of a network that suits earlier weights, if there are any.
+func onNetworkOf(earlier *weightsFile, cfg *experiment.Config) *experiment.Config {
+	if earlier.tensors == nil {
+		return cfg
+	}
+	return recipes.Revise(cfg, func(in *experiment.Inputs) { in.Start.Network = experiment.ParseNetwork(earlier.network) })
 }
 
 // likeEarlierConditional returns the experiment with the base and the squares of an earlier conditional model in place of auto.
@@ -198,7 +208,7 @@ func (ws warmStart) canAdopt() bool {
 	fitted := m.Constants()
 	sameKinds := (stored.Base == nil) == (fitted.Base == nil) &&
 		haveSameWalls(stored, fitted) &&
-		(stored.student == nil) == (fitted.student == nil) &&
+		nameStudentBase(stored.student) == nameStudentBase(fitted.student) &&
 		(stored.domain.Constraints() == fitted.domain.Constraints() || ws.refitsWall()) &&
 		stored.domain.Rescaled(stored.Data, fitted.Data).SameBounds(fitted.domain) &&
 		(stored.Mixture == nil) == (fitted.Mixture == nil) &&

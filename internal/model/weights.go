@@ -25,6 +25,7 @@ type weightsFile struct {
 	constants *Constants          // nil if the file has none
 	names     *datasets.About     // of the columns, categories and classes of its model; nil if they are not known
 	rows      *dependence.Record  // that its model has seen; nil if they are not known
+	network   string              // see [ModelFile.Network]
 	notes     []string
 }
 
@@ -80,7 +81,7 @@ func readKeptWeights(cfg *experiment.Config) (*weightsFile, error) {
 }
 
 func newWeightsFile(path string, tensors []checkpoint.Tensor, metadata map[string]string) (w *weightsFile, err error) {
-	w = &weightsFile{path: path}
+	w = &weightsFile{path: path, network: metadata[networkKey]}
 	if w.tensors, w.constants, err = TakeConstants(tensors, metadata); err != nil {
 		return nil, fmt.Errorf("params: %s: %w", path, err)
 	}

@@ -56,10 +56,15 @@ func (d *draft) classify(family experiment.RecipeName) {
 		return
 	}
 	d.fillLossKind()
+	if d.in.Start.Network != nil {
+		d.fillShapeOfStart()
+		d.measureFor(family)
+	}
 	if d.classifyEnergy(); d.fillScaling() {
 		d.measureFor(family)
 		d.classifyEnergy()
 	}
+	d.classifyCorrection()
 }
 
 // chooseFamily returns the first family that the keys and the rows ask for.

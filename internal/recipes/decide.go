@@ -38,6 +38,7 @@ func decide(c *experiment.Config, in experiment.Inputs, family experiment.Recipe
 // The names of the recipes, which runs store.
 const (
 	Dense       experiment.RecipeName = "dense"       // a network of dense layers, or of shared ones on small images
+	Correction  experiment.RecipeName = "correction"  // such a network on many wide rows, where it corrects the large mixture
 	Structured  experiment.RecipeName = "structured"  // a formula with a few coefficients, or a potential with shared layers
 	LargeImages experiment.RecipeName = "images"      // a plain energy of images that no mixture suits
 	Plain       experiment.RecipeName = "plain"       // other energies: of bits, of rows that cannot be read, or trained as written
@@ -62,6 +63,7 @@ func recipes() map[experiment.RecipeName]recipe {
 	const ofPlain = "default of plain energies"
 	return map[experiment.RecipeName]recipe{
 		Dense:       {(*draft).fillDense, Plain, ofPlain},
+		Correction:  {(*draft).fillCorrection, Plain, ofPlain},
 		Structured:  {(*draft).fillStructured, Plain, ofPlain},
 		LargeImages: {(*draft).fillLargeImages, Plain, ofPlain},
 		Plain:       {(*draft).fillPlain, Plain, ofPlain},

@@ -49,7 +49,7 @@ func (d *draft) fillDense() {
 		base = mixtureBase
 	}
 	d.fillBase(base)
-	if m.Base == studentBase && canBlend {
+	if (m.Base == studentBase || m.Base == largeBase) && canBlend {
 		fill(d, "model.blend", &m.Blend, true)
 	}
 	if m.Base != "none" {

@@ -19,6 +19,7 @@ const budgetOfFields, rateFactorOfFields = 6000, 3
 const ofFields = "default of fields"
 
 func (d *draft) fillField() {
+	d.fillWideFlow()
 	d.fillSpread()
 	d.fillSOAP()
 	d.fillStructure()
@@ -27,6 +28,27 @@ func (d *draft) fillField() {
 		d.fillValidation()
 	}
 	d.fillEarlyStoppingByDefault()
+}
+
+// fillWideFlow spends the steps of flow matching on wide rows at the times at which noise and rows mix, and its weights on the rows instead
+// of the time. Keys of the path or the network keep the general defaults of theirs.
+func (d *draft) fillWideFlow() {
+	l, m := &d.Loss, &d.Model
+	if l.Kind != "flow_matching" || d.rows.Dim <= measure.MaxFlatDim || d.readsImages || !d.isField || d.recipe.Name != Field {
+		return
+	}
+	if !slices.ContainsFunc([]string{"loss.t_sampler", "loss.t_p_mean", "loss.t_p_std", "loss.interpolant"}, d.IsGiven) {
+		fill(d, "loss.t_sampler", &l.TSampler, "lognormal")
+		fill(d, "loss.t_p_mean", &l.TPMean, new(-0.8))
+		fill(d, "loss.t_p_std", &l.TPStd, new(0.9))
+	}
+	if d.choosesShapeOf("time_mlp") && m.Conditioning == "" {
+		fill(d, "model.mlp_ratio", &m.MLPRatio, new(2.0))
+		fill(d, "model.cond_dim", &m.CondDim, new(16))
+		fill(d, "model.time_frequencies", &m.TimeFrequencies, new(16))
+		fill(d, "model.time_scale", &m.TimeScale, new(20.0))
+		d.measureFor(Plain)
+	}
 }
 
 // fillSpread brings the rows to the spread of the noise, unless a key scales them or is in their units. It replaces the general defaults,

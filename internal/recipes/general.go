@@ -20,8 +20,10 @@ const (
 	denoisingCD = "denoising_cd"
 	shortRun    = "short_run"
 	customLoss  = "custom"
+	logisticCD  = "logistic_cd"
 
 	flatBase, studentBase, mixtureBase, gaussianBase = "flat", "student", "mixture", "gaussian"
+	largeBase                                        = "student_mixture"
 	mixtureReference, gaussianReference              = "mixture", "gaussian"
 )
 

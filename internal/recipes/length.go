@@ -15,6 +15,7 @@ import (
 const (
 	// A small training without a given length makes at most so many steps, see [growLength]. Under the score prior a step has a larger batch.
 	budgetOfReals, budgetOfSites, budgetWithPrior = 6600, 9000, 3800
+	smallWeights                                  = 15_000
 	// Beyond usefulWeightsPerRow, the budget falls with the square root of the weights, down to shortestBudget.
 	usefulWeightsPerRow, shortestBudget = 1.15, 1000
 )
@@ -28,6 +29,9 @@ func (d *draft) chooseLength() int {
 		return budgetOfSites
 	}
 	rows, weights := d.rows.Effective, d.network.Weights
+	if d.recipe.Name == Correction {
+		return chooseLengthOfCorrection(rows, weights)
+	}
 	runsLongChains := d.Loss.MatchesEnergy() && !d.Loss.LearnsOnlyFlow() // one for each row
 	if d.hasImageNetwork {
 		ofPasses := max(shortestImageBudget, int(twoDigits(float64(imagePasses*rows)/imageBatch)))
@@ -48,6 +52,9 @@ func (d *draft) chooseLength() int {
 
 // chooseBudget returns the steps of a small training on real numbers.
 func (d *draft) chooseBudget() int {
+	if d.recipe.Name == Correction {
+		return stepsOfCorrection
+	}
 	if d.hasLargerSteps() && d.isMolecule {
 		return moleculeSteps
 	}
@@ -64,10 +71,7 @@ func (d *draft) countWeightsPerRow() float64 {
 // growLength returns the default steps of a network on real numbers. Those of a small job grow with the square root of the rows, and
 // with the fourth root of the weights, which makes up for [rateOfWeights]. Rows count only as far as the weights can use them, and the reverse.
 func growLength(steps, rows, weights int) int {
-	const (
-		smallRows, smallWeights      = 50_000, 15_000
-		rowsPerWeight, weightsPerRow = 1000, 10
-	)
+	const smallRows, rowsPerWeight, weightsPerRow = 50_000, 1000, 10
 	ofRows := max(1, float64(min(rows, rowsPerWeight*weights))/smallRows)
 	ofWeights := max(1, float64(min(weights, weightsPerRow*rows))/smallWeights)
 	return int(twoDigits(float64(steps) * math.Sqrt(ofRows*math.Sqrt(ofWeights))))
@@ -101,6 +105,8 @@ func (d *draft) chooseRate() schedules.Config {
 	case d.Loss.LikeTorchEBM() || d.Optimizer.Kind == "sgd":
 		return schedules.Constant(1e-3)
 	case !d.hasTunedChains() && !d.HasDomain() && !d.isStandard && (d.Train.Whiten == nil || d.lacksMixture) && !d.isField:
+	case d.recipe.Name == Correction:
+		start = rateOfCorrection(d.network.Weights)
 	case d.network.Weights > 0:
 		start = rateOfWeights(d.network.Weights) * pick(d.classifyPhysical() == manyBodies, systemRateFactor, d.chooseRateFactor())
 	case d.Model.Kind == "mlp" || d.Model.Kind == "mixture":

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 	"github.com/kelvin-ebm/kelvin/pkg/samplers"
 )
 
@@ -89,7 +90,7 @@ func (d *draft) findKeyInUnits() string {
 // keeps all of space.
 func (d *draft) findsSubspace() bool {
 	base := cmp.Or(d.Model.Base, d.in.Start.Base, flatBase)
-	return d.rows.HasExactSubspace && (base == flatBase || base == studentBase) && d.FindDomainFault() == "" && d.Loss.DataNoise == 0 && !d.Model.HasOnlyClosedBounds()
+	return d.rows.HasExactSubspace && models.HasWall(base) && d.FindDomainFault() == "" && d.Loss.DataNoise == 0 && !d.Model.HasOnlyClosedBounds()
 }
 
 func (d *draft) fillSubspace() {
@@ -104,7 +105,7 @@ func (d *draft) findForcedBase() (base string, isForced bool) {
 	switch {
 	case d.Model.HasOnlyClosedBounds() || d.isMolecule: // Nothing is left to confine, or the bonds of the molecule do it.
 		return flatBase, true
-	case start == mixtureBase && isKnown && !d.HasDomain(), start == studentBase && isKnown && len(d.Model.Periodic) == 0:
+	case start == mixtureBase && isKnown && !d.HasDomain(), (start == studentBase || start == largeBase) && isKnown && len(d.Model.Periodic) == 0:
 		return start, true
 	case start == flatBase && (d.hasOwnNetwork || !d.Data.Discrete()): // Built-in models of bits have their own fields.
 		return start, true
@@ -119,7 +120,7 @@ func (d *draft) fillBase(base string) {
 		fill(d, "model.base", &m.Base, base)
 	}
 	// The rows decide whether a dense network keeps a fitted base. A stated Gaussian may be meant as a prior.
-	keepsFitted := (start == mixtureBase || start == studentBase) && m.Base == start || start == gaussianBase && m.Base == ""
+	keepsFitted := (start == mixtureBase || start == studentBase || start == largeBase) && m.Base == start || start == gaussianBase && m.Base == ""
 	if value(d.Train.Whiten) && !d.lacksMixture && keepsFitted {
 		fill(d, "train.warm_base", &d.Train.WarmBase, "auto")
 	}
@@ -136,7 +137,7 @@ func (d *draft) fillReference() {
 	isOpen := level > experiment.NoRecipe && !d.HasDefault("tempering.betas") && (!d.own.Loop || d.own.LoopMixture)
 	isKnown := (d.hasOwnNetwork || d.followsRows) && d.rows.Dim > 0 && (!d.readsImages || d.isStandard)
 	isConfined := d.HasDomain() || len(d.Sampler.Box) > 0
-	if !isOpen || !isKnown || isConfined && (d.recipe.Name != Dense || d.isOtherPotential) {
+	if !isOpen || !isKnown || isConfined && (d.recipe.Name != Dense && d.recipe.Name != Correction || d.isOtherPotential) {
 		return
 	}
 	fill(d, "tempering.reference", &t.Reference, mixtureReference)

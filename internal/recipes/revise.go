@@ -50,7 +50,7 @@ func WithParts(c *experiment.Config, network models.Network, loss losses.Loss, r
 		if network != nil {
 			own.Network, own.Energy = network, models.AsEnergyOfStates(network)
 		}
-		if loss != nil && !c.Loss.Chains() {
+		if own.HasSteps = own.HasSteps || loss != nil; loss != nil && !c.Loss.Chains() {
 			own.Loss = loss
 		}
 	}
@@ -65,17 +65,22 @@ func WithParts(c *experiment.Config, network models.Network, loss losses.Loss, r
 }
 
 // WithStart returns the experiment for first weights that were trained on a model.base, and on rows with a scaling, which may be zero. If
-// that base is flat, student, mixture, gaussian or sites, it is the default wherever another of these would be.
+// that base is flat, student, student_mixture, mixture, gaussian or sites, it is the default wherever another of these would be.
 func WithStart(c *experiment.Config, base string, scaling datasets.Affine) *experiment.Config {
 	if base == "none" && c.Data.Discrete() { // A uniform base leaves no constants.
 		base = flatBase
 	}
 	return Revise(c, func(in *experiment.Inputs) {
-		if slices.Contains([]string{flatBase, studentBase, mixtureBase, gaussianBase, "sites"}, base) {
+		if slices.Contains([]string{flatBase, studentBase, largeBase, mixtureBase, gaussianBase, "sites"}, base) {
 			in.Start.Base = base
 		}
 		in.Start.Scaling = scaling
 	})
+}
+
+// WithOwnKernel returns the experiment for a program that brings the kernel of its chains.
+func WithOwnKernel(c *experiment.Config) *experiment.Config {
+	return Revise(c, func(in *experiment.Inputs) { in.Own.HasSteps = true })
 }
 
 // WithOwnLoop returns the experiment for chains whose weights a program sets. mixture allows a mixture as their reference.

@@ -101,6 +101,7 @@ func families(dir, cifar string) []family {
 			"short_run":              anEnergy("loss.kind=short_run", "buffer.size=16"),
 			"contrastive_divergence": anEnergy("loss.kind=contrastive_divergence"),
 			"score_matching":         {{text: tinyEnergy, sets: []string{"sampler={kind: hmc, steps: 1, leapfrog_steps: 2}", "evaluate.scans=2"}, run: true}},
+			"logistic_cd":            anEnergy("loss.kind=logistic_cd", "model={kind: mlp, hidden: [16, 16]}"),
 			"denoising_cd":           anEnergy(noise("model={kind: noise_mlp, hidden: [4]}")...),
 			"sliced_score_matching": append(anEnergy("loss={kind: sliced_score_matching, n_projections: 1}"),
 				aField("loss={kind: sliced_score_matching, n_projections: 1}", "sampler={kind: langevin, steps: 2}")...), // a field for the gradient

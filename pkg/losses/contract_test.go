@@ -114,6 +114,9 @@ func TestContract(t *testing.T) {
 		if r.needs.Chains != nil || r.needs.Negatives {
 			in = append(in, wave(-1, 3, batch, dim))
 		}
+		if r.needs.BaseDraws > 0 {
+			in = append(in, wave(-3, 3, r.needs.BaseDraws, dim), wave(-1, 3, r.needs.BaseChains, dim))
+		}
 	}
 	build := func(in []*Node) (out []*Node) {
 		take := func(n int) (head []*Node) {
@@ -130,8 +133,12 @@ func TestContract(t *testing.T) {
 			if r.needs.Chains != nil || r.needs.Negatives {
 				batch.Negatives = take(1)[0]
 			}
+			model := modelOf(r.network, weights)
+			if r.needs.BaseDraws > 0 {
+				batch.BaseDraws, batch.Negatives, model.Correction = take(1)[0], take(1)[0], model.Energy
+			}
 			batch.Labels = Const(batch.X.Graph(), []int32{0, 1, 2, 0, 1, 2})
-			result := r.loss.Build(withLabels(t, r.name, modelOf(r.network, weights)), batch)
+			result := r.loss.Build(withLabels(t, r.name, model), batch)
 			if !result.Loss.IsScalar() || result.Loss.DType() != batch.X.DType() {
 				t.Errorf("%s: a loss of %s, want a scalar of %s", r.name, result.Loss.Shape(), batch.X.DType())
 			}

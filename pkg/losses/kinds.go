@@ -28,6 +28,8 @@ type Traits struct {
 	Negatives Negatives                  // for losses whose Needs include negatives
 	Teaches   Lesson
 	Units     Units
+	// DrawsBase says that the loss needs draws of a base which is near the rows, see [Needs.BaseDraws].
+	DrawsBase bool
 }
 
 // Units are those of the value of a loss. If they are known, a prior can be weighed against the loss, and a dense network gets one.
@@ -135,6 +137,9 @@ func builtIn() []Kind {
 			Traits{New: Config.makeContrastive, Negatives: NegativesPersistent}},
 		{"contrastive_divergence", "Contrastive divergence with negatives from short chains that start at the data.",
 			"mean E(x⁺) − mean E(x⁻)", torchEBM + "ContrastiveDivergence; Hinton 2002", append(ofChains("0.0001"), noise), Traits{New: Config.makeContrastive, Negatives: NegativesFromData, Units: Nats}},
+		{"logistic_cd", "For a dense network f on model.base: student_mixture. The logistic loss tells each row from four draws z of that mixture, and contrastive divergence with one Hamiltonian trajectory from the rows sharpens f.",
+			"mean log(1 + 4·exp f(x⁺)) + 4·mean log(1 + exp(−f(z))/4) + contrast_weight·(mean f(x⁺) − mean f(x⁻))", "Gutmann and Hyvärinen 2012; Hinton 2002",
+			[]KindParam{option("contrast_weight", "weight of the contrastive part, positive; a larger one distorts the shares of modes", 0.4)}, Traits{New: Config.makeLogisticCD, DrawsBase: true}},
 		{"denoising_cd", "For tempering.path: noise. Denoising score matching teaches E(x, σ) the shapes at all noise levels; from a step on, contrastive divergence on all rungs corrects the weights of the modes.",
 			"mean ‖σ∇E(x + σz, σ) − z‖² + contrast_weight·(mean E(x + σₖz, σₖ) − mean E(xₖ⁻, σₖ)), σₖ the levels of the rungs", "Vincent 2011; Song and Ermon 2019; Tieleman 2008", []KindParam{
 				{Key: "contrast_from", Doc: "number of steps of score matching alone, after which the chains and the contrastive part begin; 0 or more", Default: "7/12 of the steps; 8/9 with tempering.covariance, except for an energy of x alone"},

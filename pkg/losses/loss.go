@@ -39,6 +39,9 @@ type Needs struct {
 	Energy, Field, Hidden bool
 	// Source requests Batch.Source: draws of N(0, I) or of loss.source, paired with the rows by the configured coupling.
 	Source bool
+	// BaseDraws is the number of rows in Batch.BaseDraws, independent draws of the mixture that the network corrects. With them, chains of
+	// the model start at the first BaseChains rows, and Batch.Negatives has their ends.
+	BaseDraws, BaseChains int
 	// Draws are the random arrays of a step, in the order of Batch.Draws.
 	Draws []Draw
 	// Scalars are settings that may follow a schedule over the training steps, in the order of Batch.Scalars.
@@ -86,8 +89,10 @@ type Model struct {
 	// Network is f in E = f − log q, for the energy penalty; nil to penalise E itself.
 	Network EnergyFn
 	// Base is log q, which has no weights; nil if Network is nil.
-	Base  EnergyFn
-	Field models.FieldFn // f(x, t, y), [batch, dim]
+	Base EnergyFn
+	// Correction is E + log q without the work of q, for the mixture q of [Needs.BaseDraws]; nil for a loss that needs none.
+	Correction EnergyFn
+	Field      models.FieldFn // f(x, t, y), [batch, dim]
 	// Hidden builds the activations of the last hidden layer, [batch, width]; nil for a field without access to them.
 	Hidden models.FieldFn
 	// AtNoise is [models.NoiseConditional.AtNoise], and Levels has its range of levels; nil and zero for other networks.
@@ -106,6 +111,7 @@ type Batch struct {
 	Labels    *Node   // [batch] int32, the null label if it was dropped; nil without labels
 	Contexts  *Node   // of the rows of a conditional model, and of their negatives, [batch, numbers]; else nil
 	Source    *Node   // [batch, dim]
+	BaseDraws *Node   // see Needs, [rows, dim]
 	Weights   *Node   // [batch], from the coupling, with mean 1 over the whole batch; nil if they are all equal
 	Draws     []*Node // see Needs
 	Scalars   []*Node

@@ -57,3 +57,6 @@ func (c Config) StatesNoise() bool { return c.Sigma.Kind != "" || c.SigmaMax != 
 
 // LikeTorchEBM reports whether the section asks for the behaviour of that library.
 func (c Config) LikeTorchEBM() bool { return c.Compat == "torchebm" }
+
+// DrawsBase reports whether the loss compares the rows with draws of the base.
+func (c Config) DrawsBase() bool { return c.kind().DrawsBase }

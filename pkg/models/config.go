@@ -107,7 +107,12 @@ type Config struct {
 
 // Bases are the names that Config.Base knows.
 func Bases() []string {
-	return []string{"none", "gaussian", "mixture", "sites", "auto", "flat", "student"}
+	return []string{"none", "gaussian", "mixture", "sites", "auto", "flat", "student", "student_mixture"}
+}
+
+// HasWall reports whether one of [Bases] confines real states by a wall around the rows.
+func HasWall(base string) bool {
+	return base == "flat" || base == "student" || base == "student_mixture"
 }
 
 // Takes reports whether the kind reads a key.
@@ -171,7 +176,7 @@ func (c Config) Validate() error {
 	errs := kinds.Foreign(&options, kind) // an empty list counts as set, and is an error if the list is required
 	if c.Base != "" && (kind.Has("base") || c.IsRegistered()) && !slices.Contains(Bases(), c.Base) {
 		errs = append(errs, fmt.Errorf("base: %q, want one of %s", c.Base, strings.Join(Bases(), ", ")))
-	} else if (c.Base == "gaussian" || c.Base == "mixture" || c.Base == "auto" || c.Base == "flat" || c.Base == "student") && c.IsField() {
+	} else if (c.Base == "gaussian" || c.Base == "mixture" || c.Base == "auto" || HasWall(c.Base)) && c.IsField() {
 		errs = append(errs, fmt.Errorf("base: %s with energy: none, want none: a field has no base", c.Base))
 	}
 	dim, err := c.pickDim(0, 1)

@@ -303,3 +303,11 @@ func (t trapezoid) At(n int) float64 {
 	rise, fall := float64(n-from+1)/float64(max(t.WarmupSteps, 1)), float64(to-n)/float64(to-from)/(1-t.Hold)
 	return top * min(rise, 1, fall)
 }
+
+// Highest returns the value from which the schedule falls, or to which it rises.
+func (c Config) Highest() float64 {
+	if c.Main != nil {
+		return c.Main.Highest()
+	}
+	return max(c.Start, c.End)
+}

@@ -26,6 +26,7 @@ _FIRST_ORDER_LOSSES = (
     "persistent_cd",
     "short_run",
     "contrastive_divergence",
+    "logistic_cd",
     "denoising_cd",
     "flow_matching",
     "custom",

@@ -59,3 +59,24 @@ def test_few_rows_with_a_derived_column_get_a_normalised_blend():
     samples = run.sample(500)
     np.testing.assert_allclose(samples[:, 0] + samples[:, 1], samples[:, 2], atol=1e-5)
     assert samples[:, 0].std() == pytest.approx(3**-0.5, abs=0.1)
+
+def test_a_correction_is_normalised_and_exported(tmp_path):
+    random = np.random.default_rng(1)
+    layout = {"w": (10, (2, 32)), "b": (10, (32,)), "v": (0.1, (32,))}
+    first = {name: random.normal(0, scale, shape).astype("float32") for name, (scale, shape) in layout.items()}
+    x = random.uniform(-1, 1, (1500, 2)).astype("float32")
+    run = kelvin.train(x, (network, first), loss="logistic_cd", steps=600, progress=False, backend={"kind": "go"}, evaluate={"figures": False})
+    assert run.evaluation["blend"]["beta"] > 0 and run.evaluation["gain"] > 0
+    side, cell = np.linspace(-3, 3, 241, retstep=True)
+    grid = np.stack(np.meshgrid(side, side), 2).reshape(-1, 2).astype("float32")
+    density = np.exp(run.log_prob(grid)) * cell**2
+    assert density.sum() == pytest.approx(1, abs=0.02)
+    assert np.mean(run.sample(4000) ** 2) == pytest.approx(density @ (grid**2).mean(1), abs=0.015)
+    points = np.array([*x[:5], [1.05, 1.05], [30, -30]], "float32")  # The last two are beyond the wall.
+    np.testing.assert_allclose(run.whole_energy((network, first))(jnp.asarray(points)), run.energy(points), rtol=1e-4, atol=1e-4)
+
+    # A gap has the conditional mean of the same density.
+    line = np.stack([np.full_like(side, 0.9), side], 1).astype("float32")
+    chances = np.exp(run.log_prob(line))
+    filled = run.fill(np.array([[0.9, np.nan]], "float32"), draws=2000).draws[0, :, 1]
+    assert np.mean(filled**2) == pytest.approx(chances @ side**2 / chances.sum(), abs=0.03)

@@ -144,3 +144,15 @@ func (w within) Energy(u *Node, weights []*Node) *Node {
 	directions := Reshape(ConstAs(u, mat.DenseCopyOf(w.domain.basis().T()).RawMatrix().Data), w.Dim(), dim)
 	return w.network.Energy(DotProduct(u, directions), weights)
 }
+
+// Barred is the log density of a state beyond a bound, since −Inf would give NaN in differences.
+const Barred = -1e20
+
+// Bar builds log densities [n] that are [Barred] where the states [n, dim] lie beyond a bound.
+func (d *Domain) Bar(x, logDensities *Node) *Node {
+	if !d.HasBounds() {
+		return logDensities
+	}
+	farthest := StopGradient(ReduceMax(d.BuildExcess(x), 1))
+	return Where(GreaterThan(farthest, ZerosLike(farthest)), MulScalar(OnesLike(farthest), Barred), logDensities)
+}

@@ -9,18 +9,22 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// Blend is the energy β·E − (1 − β)·log q, where E is a network with its wall and q a mixture. Its density is the weighted geometric mean of
-// theirs, also called a logarithmic pool. python/kelvin/_exporter has the same formula.
+// Blend is the energy β·E − γ·log q, where E is a network with its wall and q a mixture. python/kelvin/_exporter has the same formula.
+//
+// A network that was trained as a whole density has γ = 1 − β: the model is then the weighted geometric mean of the two, also called a
+// logarithmic pool. One that was trained as a correction of q has γ = 1.
 type Blend struct {
-	Network  models.Energy
-	Wall     Base
-	Mixture  models.Density // with the LogFactors
-	Blending Blending
+	Network models.Energy
+	Wall    Base
+	Mixture models.Density // with the LogFactors
+	// Corrected is q without these if the network corrects it; else nil.
+	Corrected models.Density
+	Blending  Blending
 }
 
 // Blending is what a blend has besides its network and the fitted mixture. It is chosen for the weights of the network.
 type Blending struct {
-	Beta float64 // from 0, the mixture, to 1, the network
+	Beta float64 // from 0, the mixture, to 1, the network as it was trained; a correction may have more
 	// LogFactors are added to the log weights of the mixture's components, so that each keeps its share in the blend, [K]; nil for none.
 	LogFactors []float32
 }
@@ -31,6 +35,14 @@ func (b Blending) String() string {
 		return fmt.Sprintf("β = %g", b.Beta)
 	}
 	return fmt.Sprintf("β = %g, with the factors %.8x", b.Beta, sha256.Sum256(fmt.Append(nil, b.LogFactors)))
+}
+
+// MixturePower returns γ of a [Blend].
+func (b Blending) MixturePower(isCorrection bool) float64 {
+	if isCorrection {
+		return 1
+	}
+	return 1 - b.Beta
 }
 
 // Dim implements [models.Energy].
@@ -46,6 +58,6 @@ func (b Blend) Energy(x *Node, weights []*Node) *Node { return b.Prepare(weights
 func (b Blend) Prepare(weights []*Node) models.Fn {
 	alone := models.Over(models.At(b.Network, weights), b.Wall)
 	return func(x *Node) *Node {
-		return Sub(MulScalar(alone(x), b.Blending.Beta), MulScalar(b.Mixture.LogDensity(x), 1-b.Blending.Beta))
+		return Sub(MulScalar(alone(x), b.Blending.Beta), MulScalar(b.Mixture.LogDensity(x), b.Blending.MixturePower(b.Corrected != nil)))
 	}
 }

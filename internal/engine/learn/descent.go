@@ -19,6 +19,7 @@ import (
 	"github.com/gomlx/gomlx/core/tensors"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute/spectral"
+	"github.com/kelvin-ebm/kelvin/internal/energy/correction"
 	"github.com/kelvin-ebm/kelvin/internal/energy/programs"
 	"github.com/kelvin-ebm/kelvin/internal/energy/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/energy/whiten"
@@ -31,13 +32,15 @@ import (
 
 // Config configures a training, without its data. With only Network and Base, a [Descent] holds the parameters and evaluates their energies.
 type Config struct {
-	Network   models.Network // an Energy or a Field, depending on the loss
-	Base      models.Density // E = f − log base; nil for E = f
-	Loss      losses.Loss
-	Optimizer OptimizerConfig
-	L1, L2    float64 // weights of Σ|w| and ½Σw² over the couplings of the network
-	Seed      uint64
-	MaxPoints int // whose energies are evaluated in one call, unless they depend on each other; 0 is [programs.PointsAtOnce]
+	Network models.Network // an Energy or a Field, depending on the loss
+	Base    models.Density // E = f − log base; nil for E = f
+	// Correction has the parameters of the Network; nil unless the loss needs draws of the base. Its type is not part of the API.
+	Correction *correction.Model
+	Loss       losses.Loss
+	Optimizer  OptimizerConfig
+	L1, L2     float64 // weights of Σ|w| and ½Σw² over the couplings of the network
+	Seed       uint64
+	MaxPoints  int // whose energies are evaluated in one call, unless they depend on each other; 0 is [programs.PointsAtOnce]
 	// Whitening has the coordinates of the optimizer's steps; nil for those of the parameters. Its type is not part of the API.
 	Whitening *whiten.Preconditioner
 	// Regularisation is added to the loss of an energy once in a step, see [Descent.Prepare]; nil for none. Its type is not part of the API.
@@ -192,7 +195,15 @@ func atRows(n programs.Nodes) programs.Nodes {
 func (d *Descent) slope(n programs.Nodes) (gradient *Node, scores []*Node) {
 	n = atRows(n)
 	pieces := n.Weights(d.Network)
-	result := d.Loss.Build(d.model(pieces, n), d.batch(n))
+	model, batch := d.model(pieces, n), d.batch(n)
+	var ofChains []losses.Part
+	if d.Correction != nil {
+		var accepted *Node
+		batch.BaseDraws, batch.Negatives, accepted = d.Correction.BuildNegatives(n, model.Correction)
+		ofChains = []losses.Part{{Name: "chain_accept", Value: accepted}}
+	}
+	result := d.Loss.Build(model, batch)
+	result.Parts = append(result.Parts, ofChains...)
 	if !result.Loss.IsScalar() {
 		panic(fmt.Errorf("a loss of %s, want a scalar", result.Loss.Shape()))
 	}
@@ -240,6 +251,9 @@ func (d *Descent) model(pieces []*Node, n programs.Nodes) losses.Model {
 		if base != nil {
 			m.Network, m.Base = f, base.LogDensity
 		}
+	}
+	if d.Correction != nil {
+		m.Correction = models.At(d.Correction.Network, pieces)
 	}
 	if noisy, ok := d.Network.(*models.Noisy); ok {
 		m.AtNoise, m.Levels = noisy.At(pieces), noisy.NoiseLevels

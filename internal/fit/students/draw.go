@@ -34,8 +34,14 @@ type Drawer struct {
 	drawSpread func(stream *rng.Stream, k int) float64
 }
 
-// NewDrawer returns that of a Student mixture. It inverts the matrices of all components.
-func NewDrawer(q *Mixture) *Drawer {
+// Drawer returns that of the mixture, whose first use inverts the matrices of all components.
+func (q *Mixture) Drawer() *Drawer {
+	d := *q.drawer()
+	d.shares = q.shares() // It may have been reweighed since.
+	return &d
+}
+
+func (q *Mixture) prepareDrawer() *Drawer {
 	factors := make([][]float64, q.Components())
 	compute.Parallel(len(factors), func(k int) { factors[k] = dense.InvertLower(q.unpackWhitening(k), len(q.Columns)) })
 	return newDrawer(q.shares(), q.Means, factors, q.drawSpread)
@@ -65,6 +71,26 @@ func (q *Mixture) drawSpread(stream *rng.Stream, k int) float64 {
 	return math.Sqrt(q.Degrees[k] / (2 * drawGamma(stream, q.Degrees[k]/2)))
 }
 
+// DrawSpreadNoise returns what [BuildSpreadGrowth] needs for groups of these components: ν and a χ² with ν + rank degrees, [groups·GroupSize·2].
+func (q *Mixture) DrawSpreadNoise(stream *rng.Stream, components []int32) []float32 {
+	noise := make([]float32, 0, 2*GroupSize*len(components))
+	for _, k := range components {
+		for range GroupSize {
+			noise = append(noise, float32(q.Degrees[k]), float32(2*drawGamma(stream, (q.Degrees[k]+float64(len(q.Columns)))/2)))
+		}
+	}
+	return noise
+}
+
+// BuildSpreadGrowth builds the factors [n, 1] from some spreads [n, 1] to new draws of them, given the same s·z. z is [n, rank], and noise [n, 2].
+func BuildSpreadGrowth(z, spreads, noise *Node) *Node {
+	degrees, chiSquare := Slice(noise, AxisRange(), AxisElem(0)), Slice(noise, AxisRange(), AxisElem(1))
+	return Sqrt(Div(Add(Div(degrees, Square(spreads)), ExpandAxes(ReduceSum(Square(z), 1), -1)), chiSquare))
+}
+
+// Components returns their number.
+func (d *Drawer) Components() int { return len(d.shares) }
+
 // Rank returns the number of coordinates.
 func (d *Drawer) Rank() int { return len(d.means) / len(d.shares) }
 
@@ -81,23 +107,23 @@ func (d *Drawer) Choose(stream *rng.Stream, groups int, u float64) (components [
 	return components, spreads
 }
 
-// Colour builds the coordinates of draws, [n, rank], from their s·z, [n, rank], and the components of their groups, [n/GroupSize, 1].
+// Colour builds the coordinates of draws, [n, rank], from their s·z, [n, rank], and the components of their equal groups, [groups, 1].
 func (d *Drawer) Colour(scaled, components *Node) *Node {
-	g, groups, rank := scaled.Graph(), components.Shape().Dim(0), d.Rank()
+	g, n, groups, rank := scaled.Graph(), scaled.Shape().Dim(0), components.Shape().Dim(0), d.Rank()
 	var factors *Node
 	if fixed.IsCollected(g) && len(d.factors) >= fixed.MinSize {
 		factors = d.input().In(g)
 	} else {
 		factors = buildConstant(scaled, d.factors, len(d.shares), len(d.factors)/len(d.shares))
 	}
-	factors, scaled = Gather(factors, components), regroupNegated(scaled, groups, GroupSize, rank)
+	factors, scaled = Gather(factors, components), regroupNegated(scaled, groups, n/groups, rank)
 	if len(d.factors) == len(d.means) {
 		scaled = Mul(scaled, ExpandAxes(factors, 1))
 	} else {
 		scaled = DotGeneral(scaled, []int{2}, []int{0}, Reshape(factors, groups, rank, rank), []int{2}, []int{0})
 	}
 	means := Gather(buildConstant(scaled, d.means, len(d.shares), rank), components)
-	return regroupNegated(Sub(scaled, ExpandAxes(means, 1)), groups*GroupSize, rank)
+	return regroupNegated(Sub(scaled, ExpandAxes(means, 1)), n, rank)
 }
 
 // regroupNegated builds −x in another shape. After a plain reshape, the backend in Go would take all rows of 16 groups as one block for

@@ -59,7 +59,7 @@ func (q *Mixture) Propose(stream *rng.Stream, from []Place, steps []float64) (mo
 		colour(noise, standard)
 		degrees, mean := q.Degrees[k], q.mean(k)
 		for at, i := range members[k] {
-			precision := 2 * drawGamma(stream, (degrees+float64(rank))/2) / (degrees + float64(from[i].squares[k]))
+			precision := q.drawPrecision(stream, from[i], k)
 			logFactor := steps[i] * math.Sqrt(2/degrees) * stream.Normal() // on the precision, which the state alone would change slowly
 			logRatios[i] = degrees / 2 * (logFactor - float64(precision*math.Expm1(logFactor)))
 			widening := math.Exp(-logFactor / 2)
@@ -70,6 +70,35 @@ func (q *Mixture) Propose(stream *rng.Stream, from []Place, steps []float64) (mo
 		}
 	}
 	return moved, logRatios
+}
+
+// Standardise draws the component [n] and the spread [n] of each of some states [n·Dim] by their chances given that state, and returns its z
+// with these, [n·rank]. It is the inverse of [Drawer.Colour].
+func (q *Mixture) Standardise(stream *rng.Stream, states []float64) (components []int32, spreads, z []float32) {
+	rank := len(q.Columns)
+	terms, apart := make([]float64, q.Components()), make([]float32, rank)
+	for _, place := range q.Locate(states) {
+		k := q.drawComponent(stream, place, terms)
+		spread := float32(1 / math.Sqrt(q.drawPrecision(stream, place, k)))
+		components, spreads = append(components, int32(k)), append(spreads, spread)
+		for j, column := range q.Columns {
+			apart[j] = float32(place.State[column] - q.mean(k)[j])
+		}
+		for i := range rank {
+			row := q.row(k, i)
+			var sum float32
+			for j, v := range apart[i+1-len(row) : i+1] {
+				sum += float32(row[j] * v)
+			}
+			z = append(z, sum/spread)
+		}
+	}
+	return components, spreads, z
+}
+
+// drawPrecision draws 1/s² of a place in component k.
+func (q *Mixture) drawPrecision(stream *rng.Stream, at Place, k int) float64 {
+	return 2 * drawGamma(stream, (q.Degrees[k]+float64(len(q.Columns)))/2) / (q.Degrees[k] + float64(at.squares[k]))
 }
 
 // drawComponent draws a component by its share of the density at a place. bounds is memory for K numbers.

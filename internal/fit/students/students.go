@@ -48,6 +48,7 @@ type Mixture struct {
 	distances func() *dense.Mahalanobis
 	colourers func() []linearMap // the inverses of the whitenings
 	input     func() *fixed.Array
+	drawer    func() *Drawer
 
 	precisions func() [][]float64
 }
@@ -68,7 +69,7 @@ func New(p Parameters) *Mixture {
 	}
 	q.centre, q.input = backend.Single(q.centre), sync.OnceValue(q.newInput)
 	q.distances, q.colourers = sync.OnceValue(q.prepareDistances), sync.OnceValue(q.prepareColourers)
-	q.precisions = sync.OnceValue(q.preparePrecisions)
+	q.precisions, q.drawer = sync.OnceValue(q.preparePrecisions), sync.OnceValue(q.prepareDrawer)
 	return q
 }
 

@@ -130,7 +130,7 @@ func (l leapfrog) move(ctx context.Context, now chainStates, t float64) (accepte
 	}
 	// The guide stands for the mixture of a blend too, since a force only steers.
 	kick := func(at chainStates, share float64) {
-		forces := floats.ScaleTo(make([]float64, n*gaps), 1-t*l.beta(), at.guideScores)
+		forces := floats.ScaleTo(make([]float64, n*gaps), 1-t*(1-l.power()), at.guideScores)
 		floats.AddScaled(forces, t, at.networkScores)
 		advance(momenta, forces, l.whiten, share)
 	}

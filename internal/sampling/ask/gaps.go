@@ -120,8 +120,9 @@ func (p *Product) newGapDensity(row []float64, stream *rng.Stream) *gapDensity {
 		reweighed = d.given.Reweigh(lead.Blend.LogFactors)
 	}
 	if lead.Blend != nil {
-		// By Hölder's inequality, components with a share ε of the mixture have at most about ε^(1−β) of the blend.
-		kept := reweighed.Heaviest(negligibleNats / (1 - lead.Blend.Beta))
+		// By Hölder's inequality, components with a share ε of the mixture have at most about ε^(1−β) of a geometric mean. A correction has no such
+		// bound, but one that favoured them by as many nats again would have cost the rows' likelihood.
+		kept := reweighed.Heaviest(negligibleNats / min(lead.Blend.Power, max(0.5, 1-lead.Blend.Beta)))
 		d.blended, d.logKnown = students.Join([]students.Parameters{kept}, []float64{1}), d.logKnown+kept.LogMass()
 	}
 	d.guide = d.defend(nil, nil)
@@ -238,6 +239,14 @@ func (d *gapDensity) beta() float64 {
 	return 1
 }
 
+// power returns that of the blended mixture in the density of the model; 0 for a model that is no blend.
+func (d *gapDensity) power() float64 {
+	if blend := d.lead().Blend; blend != nil {
+		return blend.Power
+	}
+	return 0
+}
+
 // evaluateNetwork returns its part of the energies of states [n·dim], [n], and if asked, the scores of that part for the gaps, [n·gaps].
 func (d *gapDensity) evaluateNetwork(ctx context.Context, states []float64, withScores bool) (energies, scores []float64, err error) {
 	lead := d.lead()
@@ -262,8 +271,8 @@ func (d *gapDensity) evaluateNetwork(ctx context.Context, states []float64, with
 // addRest adds all other parts to the network's energies [n] of points [n·gaps], whose states are [n·dim].
 func (d *gapDensity) addRest(ctx context.Context, energies, points, states []float64) error {
 	if d.blended != nil {
-		floats.AddScaled(energies, d.beta()-1, d.blended.LogDensities(points))
-		floats.AddConst((d.beta()-1)*d.logKnown, energies)
+		floats.AddScaled(energies, -d.power(), d.blended.LogDensities(points))
+		floats.AddConst(-d.power()*d.logKnown, energies)
 	}
 	d.atDevice.Lock()
 	defer d.atDevice.Unlock()

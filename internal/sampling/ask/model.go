@@ -79,10 +79,11 @@ type Model struct {
 	Labelled func() (*Labelled, error)
 }
 
-// Blend has the parts of the energy E = Beta·Network − (1 − Beta)·log Large.Reweigh(LogFactors).
+// Blend has the parts of the energy E = Beta·Network − Power·log Large.Reweigh(LogFactors).
 type Blend struct {
 	Network models.Energy
 	flat.Blending
+	Power float64 // above 0
 }
 
 // WithTails returns the model with its delivered energy.

@@ -90,7 +90,7 @@ func (d *gapDensity) findStarts(ctx context.Context) (starts []int, heights []fl
 		return nil, nil, err
 	}
 	if floats.Scale(-1, heights); d.blended != nil {
-		floats.AddScaled(heights, 1-d.beta(), d.blended.LogDensities(d.given.Means))
+		floats.AddScaled(heights, d.power(), d.blended.LogDensities(d.given.Means))
 	}
 	for k, height := range heights {
 		if !stats.IsFinite(height) {
@@ -146,8 +146,8 @@ func (d *gapDensity) evaluateRoughly(ctx context.Context, points []float64) (log
 	}
 	if floats.Scale(-1, logs); d.blended != nil {
 		ofMixture, mixtureScores := d.blendedScores()(points)
-		floats.AddScaled(logs, 1-d.beta(), ofMixture)
-		floats.AddScaled(scores, 1-d.beta(), mixtureScores)
+		floats.AddScaled(logs, d.power(), ofMixture)
+		floats.AddScaled(scores, d.power(), mixtureScores)
 	}
 	return logs, scores, nil
 }

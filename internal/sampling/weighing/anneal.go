@@ -23,6 +23,9 @@ import (
 //
 // with one Hamiltonian move at each t. The last is the blend with g in the place of q, so q is evaluated once for each draw, in the factor
 // (q/g)^(1−β). A draw m + s·Lz keeps its component and its spread, and moves z, in which every component is round.
+//
+// For a correction, g is q and V = −βE, so no mixture is evaluated at all. Its draws get a new spread before each move, which stays
+// at the same state: those that keep an unlucky one would have the heaviest weights.
 
 const (
 	// A draw makes from minMoves to maxMoves.
@@ -30,19 +33,46 @@ const (
 	// A trajectory of the longest steps is a third of a period of a normal distribution.
 	leapfrogs, maxStepSize = 4, 0.5
 	targetAccept           = 0.65
+	// The ridges of a correction are steeper. Its moves are half as long, and keep most of their momentum (Horowitz 1991), which a rejection reverses.
+	leapfrogsOfCorrection, acceptOfCorrection, keptMomentum = 2, 0.85, 0.8
 )
 
 // An annealer makes annealed draws. The items of their [weighted] are z, the component and the spread, [rank + 2].
 type annealer struct {
 	*weigher
-	start    *programs.Distribution
-	ofStart  *students.Drawer
-	together int // draws
+	start     *programs.Distribution // without a density for a correction
+	ofStart   *students.Drawer
+	startMass float64 // the logarithm of the integral of g over the coordinates
+	kernel    samplers.HMC
+	accept    float64 // the target of its step sizes
+	lastT     float32 // 1, unless the draws end before the blend
+	together  int     // draws
 }
 
 // prepareAnnealer gives the weigher an annealer that makes about so many draws at a time.
 func (w *weigher) prepareAnnealer(ctx context.Context, draws int) {
-	w.annealer = &annealer{w, programs.NewDistribution("start", w.Start), students.NewNormalDrawer(w.Start), limitRows(ctx, draws)}
+	a := &annealer{weigher: w, kernel: samplers.HMC{Leapfrogs: leapfrogs}, accept: targetAccept, lastT: 1, together: limitRows(ctx, draws)}
+	if w.annealer = a; w.IsCorrection {
+		a.start, a.ofStart, a.startMass = programs.NewDistribution("start", nil), w.drawer(), w.logMass
+		a.kernel.Leapfrogs, a.accept = leapfrogsOfCorrection, acceptOfCorrection
+		return
+	}
+	a.start, a.ofStart = programs.NewDistribution("start", w.Start), students.NewNormalDrawer(w.Start)
+}
+
+// spaceMove returns the share of the way at which a move of so many is made. V varies most at the start, where the draws lie far from the
+// ridges of the network.
+func spaceMove(move, moves int) float64 {
+	done := min(1, float64(move+1)/float64(moves))
+	return done * math.Sqrt(done)
+}
+
+// adaptStep returns the step size after a move with a mean chance of acceptance; for a step size of 0, the first one.
+func (a *annealer) adaptStep(stepSize, accepted float64) float64 {
+	if stepSize == 0 {
+		return min(maxStepSize, math.Pow(float64(a.ofStart.Rank()), -0.25))
+	}
+	return min(maxStepSize, stepSize*math.Exp(accepted-a.accept))
 }
 
 // measureAnnealed measures Z by annealed draws, and returns their pool for n samples; nil if they cannot be trusted.
@@ -50,6 +80,9 @@ func (w *weigher) measureAnnealed(ctx context.Context, n int) (*pool, error) {
 	// A share of goodShare of the draws should be effective. Beyond manyMoves, more draws gain as much as more moves.
 	const goodShare, poorShare, manyMoves = 0.35, 0.15, 128
 	w.prepareAnnealer(ctx, minRows)
+	if w.IsCorrection {
+		return w.measureCorrection(ctx, n)
+	}
 	for moves := minMoves; moves <= maxMoves; moves *= 2 {
 		stepSizes := make([]float32, moves)
 		pilot, err := w.annealer.draw(ctx, stepSizes, true)
@@ -64,7 +97,7 @@ func (w *weigher) measureAnnealed(ctx context.Context, n int) (*pool, error) {
 		if share < poorShare || share < goodShare && moves < manyMoves {
 			continue
 		}
-		p := newPool(Findings{Method: Method{StepSizes: stepSizes}}, n, w.Start.Dim())
+		p := w.newPool(Findings{Method: Method{StepSizes: stepSizes}}, n)
 		hasHeavyTail, err := w.measureInStages(ctx, p, int(MinESS/share))
 		if err != nil || effort.Trusts(p.sample.ESS(), hasHeavyTail) {
 			p.LogZError = math.Hypot(p.LogZError, hiddenDrift) // Moves that mix slowly leave rare weights that so few draws do not show.
@@ -91,11 +124,7 @@ func (w *weigher) measureInStages(ctx context.Context, p *pool, expected int) (h
 
 // draw anneals some draws, with a move for each step size. A pilot adapts and writes these instead, so its weights are not exact.
 func (a *annealer) draw(ctx context.Context, stepSizes []float32, isPilot bool) (*weighted, error) {
-	// V varies most at the start, where the draws lie far from the ridges of the network.
-	at := func(move int) float32 {
-		done := min(1, float64(move+1)/float64(len(stepSizes)))
-		return float32(done * math.Sqrt(done))
-	}
+	at := func(move int) float32 { return a.lastT * float32(spaceMove(move, len(stepSizes))) }
 	components, spreads := a.chooseComponents(a.ofStart, a.together)
 	b, err := a.beginBatch(components, spreads, nil, at(0))
 	if err != nil {
@@ -103,7 +132,7 @@ func (a *annealer) draw(ctx context.Context, stepSizes []float32, isPilot bool) 
 	}
 	defer b.close()
 	rank := a.ofStart.Rank()
-	adapted := min(maxStepSize, math.Pow(float64(rank), -0.25))
+	adapted := a.adaptStep(0, 0)
 	for move := range stepSizes {
 		if isPilot {
 			stepSizes[move] = float32(adapted)
@@ -112,14 +141,19 @@ func (a *annealer) draw(ctx context.Context, stepSizes []float32, isPilot bool) 
 		if err != nil {
 			return nil, err
 		}
-		adapted = min(maxStepSize, adapted*math.Exp(accepted-targetAccept))
+		adapted = a.adaptStep(adapted, accepted)
 	}
 	out, err := b.weigh()
 	if err != nil {
 		return nil, err
 	}
+	a.addOwnFactors(out, components)
+	out.coordinates = slices.Concat(out.items...)
 	z, err := backend.Read[float32](b.z)
 	if err != nil {
+		return nil, err
+	}
+	if spreads, err = backend.Read[float32](b.spreads); err != nil {
 		return nil, err
 	}
 	for i := range out.items {
@@ -132,7 +166,7 @@ func (a *annealer) draw(ctx context.Context, stepSizes []float32, isPilot bool) 
 // moves keep the last density of the annealing. One more Metropolis test of their end, by the factor (q/g)^(1−β), makes them keep the blend.
 func (a *annealer) separate(ctx context.Context, items [][]float32, stepSizes []float32) (coordinates [][]float32, err error) {
 	rank := a.ofStart.Rank()
-	members := make([][]int, len(a.Start.Weights))
+	members := make([][]int, a.ofStart.Components())
 	for i, item := range items {
 		members[int(item[rank])] = append(members[int(item[rank])], i)
 	}
@@ -192,30 +226,34 @@ func (a *annealer) moveOn(ctx context.Context, components []int32, spreads, z, s
 // A batch is some draws on the device. Its owner closes it.
 type batch struct {
 	*annealer
-	on     programs.Device
-	shared []programs.Input // of all its programs
-	// z and the gradient of V are [n, rank], V and the log weights [n].
-	z, v, slope, logWeights *tensors.Tensor
+	on         programs.Device
+	shared     []programs.Input // of all its programs
+	components []int32          // of its groups
+	// z, the gradient of V and the momentum are [n, rank], the spreads [n, 1], V and the log weights [n].
+	z, v, slope, momentum, spreads, logWeights *tensors.Tensor
 }
 
 // beginBatch returns draws at z [n·rank], or new ones for nil, with their weights at a t.
 func (a *annealer) beginBatch(components []int32, spreads, z []float32, t float32) (*batch, error) {
-	b := &batch{annealer: a, shared: append(a.bringGroups(components, spreads), a.start.Inputs()...)}
+	b := &batch{annealer: a, components: components, shared: append(a.bringGroups(components), a.start.Inputs()...)}
 	from := a.drawKey()
 	if z != nil {
 		from = programs.Brought("z", z, a.together, a.ofStart.Rank())
 	}
-	begin := b.newProgram("begin annealing", a.buildStart, from, programs.Brought("t", []float32{t}, 1))
+	begin := b.newProgram("begin annealing", a.buildStart, from, bringSpreads(spreads), programs.Brought("t", []float32{t}, 1))
 	b.on = a.device.ForChains(begin)
 	out, err := b.on.Run(begin)
 	if err != nil {
 		return nil, err
 	}
-	b.z, b.v, b.slope, b.logWeights = out[0], out[1], out[2], out[3]
+	b.z, b.v, b.slope, b.spreads, b.logWeights = out[0], out[1], out[2], out[3], out[4]
+	if rank := a.ofStart.Rank(); a.IsCorrection {
+		b.momentum = tensors.FromFlatDataAndDimensions(backend.To32(a.stream.Normals(a.together*rank)), a.together, rank)
+	}
 	return b, nil
 }
 
-func (b *batch) close() { backend.Release(b.z, b.v, b.slope, b.logWeights) }
+func (b *batch) close() { backend.Release(b.z, b.v, b.slope, b.momentum, b.spreads, b.logWeights) }
 
 func (b *batch) newProgram(name string, build func(programs.Nodes) []*Node, in ...programs.Input) programs.Program {
 	return programs.New(name, b.source, slices.Concat(b.shared, in), build)
@@ -223,8 +261,13 @@ func (b *batch) newProgram(name string, build func(programs.Nodes) []*Node, in .
 
 // move makes one move at t, takes the weights on to the next t, and returns the mean chance of acceptance.
 func (b *batch) move(ctx context.Context, t, next, stepSize float32) (accepted float64, err error) {
-	out, err := b.on.Read(b.newProgram("anneal", b.buildMove, programs.State("z", &b.z), programs.State("v", &b.v), programs.State("slope", &b.slope),
-		programs.State("weights", &b.logWeights), b.drawKey(), programs.Brought("settings", []float32{t, next - t, stepSize}, 3)))
+	own := []programs.Input{programs.Kept("spreads", &b.spreads)}
+	if b.IsCorrection {
+		own = []programs.Input{programs.State("spreads", &b.spreads), programs.State("momentum", &b.momentum),
+			programs.Brought("spread_noise", b.large.DrawSpreadNoise(b.stream, b.components), b.together, 2)}
+	}
+	out, err := b.on.Read(b.newProgram("anneal", b.buildMove, append(own, programs.State("z", &b.z), programs.State("v", &b.v), programs.State("slope", &b.slope),
+		programs.State("weights", &b.logWeights), b.drawKey(), programs.Brought("settings", []float32{t, next - t, stepSize}, 3))...))
 	if err != nil {
 		return 0, err
 	}
@@ -233,11 +276,11 @@ func (b *batch) move(ctx context.Context, t, next, stepSize float32) (accepted f
 
 // weigh returns the coordinates of the draws, and their weights with the factor that leads from t = 1 to the blend.
 func (b *batch) weigh() (*weighted, error) {
-	table, err := b.on.Read(b.newProgram("weigh annealed draws", b.buildEnd, programs.Kept("z", &b.z), programs.Kept("weights", &b.logWeights)))
+	table, err := b.on.Read(b.newProgram("weigh annealed draws", b.buildEnd, programs.Kept("z", &b.z), programs.Kept("spreads", &b.spreads), programs.Kept("weights", &b.logWeights)))
 	if err != nil {
 		return nil, err
 	}
-	return b.readTable(table, b.together, 0)
+	return b.readTable(table, b.together, b.startMass)
 }
 
 // buildCoordinates builds those of draws [n, rank] from their z.
@@ -253,33 +296,45 @@ func (a *annealer) buildTarget(n programs.Nodes, t *Node) samplers.Target {
 	v := func(z *Node) *Node {
 		u, own := a.buildCoordinates(n, z), logNormal(z)
 		x := a.Coordinates.BuildEmbed(u)
+		if a.IsCorrection {
+			return a.Bounds.Bar(x, MulScalar(network(x), -a.Beta))
+		}
 		logStart := Add(own, StopGradient(Sub(a.start.In(n).LogDensity(u), own)))
-		return a.bar(x, MulScalar(Add(network(x), logStart), -a.Beta))
+		return a.Bounds.Bar(x, MulScalar(Add(network(x), logStart), -a.Beta))
 	}
 	return samplers.Target{Path: samplers.Path{LogRef: logNormal, V: v}, Beta: BroadcastToDims(t, a.together)}
 }
 
-// buildStart builds z, V with its gradient, and the log weights at the first t.
+// buildStart builds z, V with its gradient, the spreads and the log weights at the first t.
 func (a *annealer) buildStart(n programs.Nodes) []*Node {
 	z, rank := n["z"], a.ofStart.Rank()
 	if z == nil {
 		z = samplers.NewSource(n["key"], dtypes.Float32, samplers.NormalCount(a.together, rank)).Normal(a.together, rank)
 	}
 	p := a.buildTarget(n, OnesLike(n["t"])).At(z)
-	return []*Node{z, p.V, Add(p.Grad, z), Mul(p.V, n["t"])}
+	return []*Node{z, p.V, Add(p.Grad, z), Identity(n["spreads"]), Mul(p.V, n["t"])}
 }
 
 // buildMove builds one move, and the weights at the next t. Its result is the mean chance of acceptance.
 func (a *annealer) buildMove(n programs.Nodes) []*Node {
 	setting := func(i int) *Node { return Slice(n["settings"], AxisElem(i)) }
 	t, toNext, stepSize := setting(0), setting(1), setting(2)
-	kernel, target, rank := samplers.HMC{Leapfrogs: leapfrogs}, a.buildTarget(n, t), a.ofStart.Rank()
+	kernel, target, rank := a.kernel, a.buildTarget(n, t), a.ofStart.Rank()
 	random := samplers.NewSource(n["key"], dtypes.Float32, samplers.StepCount(kernel, a.together, rank)+a.together)
 	noise := random.Step(kernel, a.together, rank)
+	if a.IsCorrection {
+		growth := students.BuildSpreadGrowth(n["z"], n["spreads"], n["spread_noise"])
+		n["spreads"], n["z"], n["slope"] = Mul(n["spreads"], growth), Div(n["z"], growth), Mul(n["slope"], growth)
+		noise.Z = Add(MulScalar(n["momentum"], keptMomentum), MulScalar(noise.Z, math.Sqrt(1-keptMomentum*keptMomentum)))
+	}
 	z, wideT := n["z"], Reshape(t, 1, 1)
 	p := samplers.Point{X: z, V: n["v"], LogP: Add(target.LogRef(z), Mul(t, n["v"])), Grad: Sub(Mul(wideT, n["slope"]), z)}
 	p, info := kernel.Step(target, p, Mul(stepSize, AddScalar(random.Uniform(a.together), 0.5)), noise) // Components want different steps.
 	n["z"], n["v"], n["slope"] = p.X, p.V, Div(Add(p.Grad, p.X), wideT)
+	if a.IsCorrection {
+		isAccepted := GreaterThan(BroadcastToShape(ExpandAxes(info.Accept, -1), z.Shape()), ZerosLike(z))
+		n["momentum"] = Where(isAccepted, info.ProposalP, Neg(noise.Z))
+	}
 	n["weights"] = Add(n["weights"], Mul(toNext, p.V))
 	chance := Where(IsFinite(info.AcceptProb), info.AcceptProb, ZerosLike(info.AcceptProb))
 	return []*Node{programs.Vector(ReduceAllMean(chance))}
@@ -288,6 +343,9 @@ func (a *annealer) buildMove(n programs.Nodes) []*Node {
 // buildEnd builds the table of [weigher.readTable].
 func (a *annealer) buildEnd(n programs.Nodes) []*Node {
 	u := a.buildCoordinates(n, n["z"])
+	if a.IsCorrection {
+		return []*Node{buildTable(u, n["weights"], n["weights"])}
+	}
 	logRatio := Sub(a.inBlend.LogDensity(a.Coordinates.BuildEmbed(u)), a.start.In(n).LogDensity(u))
 	logWeights := Add(n["weights"], MulScalar(logRatio, 1-a.Beta))
 	return []*Node{buildTable(u, logWeights, logWeights)}

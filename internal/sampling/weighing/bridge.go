@@ -38,7 +38,8 @@ const (
 func (w *weigher) measureByBridge(ctx context.Context, p *pool) error {
 	const minStarts, maxStarts, maxProducts = 64, 256, 1 << 28 // of each kind; a very large mixture gets fewer
 	const firstStep = 0.3
-	if w.large == nil { // The small mixture of an earlier version is the reference of the ladder.
+	// The small mixture of an earlier version is the reference of the ladder. A correction that annealing cannot reach is beyond these chains too.
+	if w.large == nil || w.IsCorrection {
 		return ErrNeedsLadder
 	}
 	n := max(minStarts, min(maxStarts, maxProducts/len(w.large.Whitenings)))
@@ -46,7 +47,7 @@ func (w *weigher) measureByBridge(ctx context.Context, p *pool) error {
 	if len(rows) == 0 {
 		return ErrNeedsLadder
 	}
-	pilot := newPool(p.Findings, MinESS, w.Start.Dim())
+	pilot := w.newPool(p.Findings, MinESS)
 	pilot.maxDraws = maxDrawsPerESS * MinESS
 	err := w.fill(ctx, pilot, func() bool {
 		return pilot.draws >= minJudgedDraws && float64(pilot.draws) > maxDrawsPerESS*pilot.sample.ESS()

@@ -25,8 +25,8 @@ import (
 const (
 	// minRows of a program fill the vectors of the backend in Go with groups.
 	minRows = 16 * students.GroupSize
-	// A state beyond a bound gets the log weight barred, since −Inf would give NaN in differences. No other draw comes near belowAll.
-	barred, belowAll = -1e20, -1e12
+	// Only a state beyond a bound has a log weight near belowAll, see [domain.Barred].
+	belowAll = -1e12
 )
 
 // A weigher makes weighted draws of a blend. Its owner closes it.
@@ -54,7 +54,7 @@ func newWeigher(ctx context.Context, b *backend.Backend, blend Blend, stream *rn
 	w.source = w.device.Of()
 	if w.large, _ = blend.Mixture.(*students.Mixture); w.large != nil {
 		w.inBlend, w.logMass = w.large.Reweigh(blend.LogFactors), w.large.LogMass()
-		w.drawer = sync.OnceValue(func() *students.Drawer { return students.NewDrawer(w.large) })
+		w.drawer = sync.OnceValue(w.large.Drawer)
 	} else {
 		w.drawer = sync.OnceValue(func() *students.Drawer { return students.NewNormalDrawer(blend.Mixture.(*models.NormalMixture)) })
 	}
@@ -75,9 +75,10 @@ func (w *weigher) close() {
 
 // weighted has the result of some draws. The mean of the weights estimates Z without bias.
 type weighted struct {
-	draws      int
-	items      [][]float32 // the coordinates, [n][rank], unless an [annealer] has made them
-	logWeights []float64   // [n]; −Inf beyond a bound
+	draws       int
+	items       [][]float32 // the coordinates, [n][rank], unless an [annealer] has made them
+	coordinates []float32   // of annealed draws, [n·rank]
+	logWeights  []float64   // [n]; −Inf beyond a bound
 	// logOwn has the log weight that each state would have had if it did not stand for its group, [n].
 	logOwn []float64
 }
@@ -94,13 +95,28 @@ func (w *weigher) draw(ctx context.Context, method Method) (*weighted, error) {
 	if method.Thinned {
 		name = "draw, thin and weigh"
 	}
-	in := append(w.bringGroups(w.chooseComponents(w.drawer(), w.rows)), w.drawKey())
+	components, spreads := w.chooseComponents(w.drawer(), w.rows)
+	in := append(w.bringGroups(components), bringSpreads(spreads), w.drawKey())
 	program := programs.New(name, w.source, in, func(n programs.Nodes) []*Node { return []*Node{w.buildDraws(n, method.Thinned)} })
 	table, err := w.device.ForChains(program).Read(program)
 	if err != nil {
 		return nil, err
 	}
-	return w.readTable(table, w.rows, w.logMass)
+	out, err := w.readTable(table, w.rows, w.logMass)
+	if err == nil {
+		w.addOwnFactors(out, components)
+	}
+	return out, err
+}
+
+// addOwnFactors gives the draws of a correction the factors of their groups' components.
+func (w *weigher) addOwnFactors(draws *weighted, components []int32) {
+	if !w.IsCorrection || w.LogFactors == nil {
+		return
+	}
+	for i := range draws.logWeights {
+		draws.logWeights[i] += float64(w.LogFactors[components[i/students.GroupSize]])
+	}
 }
 
 // chooseComponents is [students.Drawer.Choose] for some rows. From call to call the golden ratio shifts the allotment, so that each
@@ -110,10 +126,13 @@ func (w *weigher) chooseComponents(d *students.Drawer, rows int) (components []i
 	return d.Choose(w.stream, rows/students.GroupSize, w.allotment)
 }
 
-// bringGroups returns the inputs with these, and with the weights of the network.
-func (w *weigher) bringGroups(components []int32, spreads []float32) []programs.Input {
-	return []programs.Input{programs.Brought("components", components, len(components), 1), programs.Brought("spreads", spreads, len(spreads), 1),
-		programs.Brought("theta", w.Theta, len(w.Theta))}
+// bringGroups returns the inputs with these components, and with the weights of the network.
+func (w *weigher) bringGroups(components []int32) []programs.Input {
+	return []programs.Input{programs.Brought("components", components, len(components), 1), programs.Brought("theta", w.Theta, len(w.Theta))}
+}
+
+func bringSpreads(spreads []float32) programs.Input {
+	return programs.Brought("spreads", spreads, len(spreads), 1)
 }
 
 func (w *weigher) drawKey() programs.Input {
@@ -131,7 +150,10 @@ func (w *weigher) buildDraws(n programs.Nodes, isThinned bool) *Node {
 	scaled := Mul(random.Normal(w.rows, rank), n["spreads"])
 	u := w.drawer().Colour(scaled, n["components"])
 	x := w.Coordinates.BuildEmbed(u)
-	ofNetwork := w.bar(x, MulScalar(models.At(w.Network, n.Weights(w.Network))(x), -w.Beta))
+	ofNetwork := w.Bounds.Bar(x, MulScalar(models.At(w.Network, n.Weights(w.Network))(x), -w.Beta))
+	if w.IsCorrection {
+		return buildTable(u, ofNetwork, ofNetwork)
+	}
 	if !isThinned {
 		logWeights := Sub(ofNetwork, w.buildDivisor(x))
 		return buildTable(u, logWeights, logWeights)
@@ -171,15 +193,6 @@ func chooseInRows(logWeights, uniform *Node) (isChosen, logMean *Node) {
 	isPassed := ConvertDType(LessThan(sums, BroadcastToShape(Mul(uniform, total), wide)), dtypes.Float32)
 	wasPassed := Concatenate([]*Node{OnesLike(total), Slice(isPassed, AxisRange(), AxisRange(0, n-1))}, 1)
 	return Sub(wasPassed, isPassed), Add(top, Log(DivScalar(Reshape(total, rows), float64(n))))
-}
-
-// bar builds log weights [n] that are barred where the states [n, dim] lie beyond a bound.
-func (w *weigher) bar(x, logWeights *Node) *Node {
-	if !w.Bounds.HasBounds() {
-		return logWeights
-	}
-	farthest := StopGradient(ReduceMax(w.Bounds.BuildExcess(x), 1))
-	return Where(GreaterThan(farthest, ZerosLike(farthest)), MulScalar(OnesLike(farthest), barred), logWeights)
 }
 
 // buildTable builds one array of coordinates [n, rank] and the two log weights of [weighted], each [n].

@@ -20,6 +20,8 @@ const (
 	maxDrawsPerSample = 2000
 	// The annealed draws for each sample make at most so many moves in all, or more if these move fewer numbers. Their copies then part.
 	movesPerSample, numbersPerSample = 96, 96 * 128
+	// The moves of a correction evaluate no mixture, so it affords an ESS of about the number of samples.
+	drawsOfCorrection = 5
 )
 
 // A pool has the draws of one method from which samples are chosen.
@@ -28,16 +30,21 @@ type pool struct {
 	sample          *importance.PrioritySample[[]float32] // of the items of [weighted]
 	size            int                                   // of the sample
 	draws, maxDraws int
+	endsAtESS       bool      // of its size, however many samples are then copies
 	logWeights      []float64 // of the draws that have measured Z
 	weights         int       // fewer than the draws if these are thinned
 }
 
-// newPool returns an empty pool for n samples of some coordinates.
-func newPool(found Findings, n, rank int) *pool {
+// newPool returns an empty pool for n samples.
+func (b Blend) newPool(found Findings, n int) *pool {
 	size := max(n, minPoolSize)
 	p := &pool{Findings: found, sample: importance.NewPrioritySample[[]float32](size), size: size, maxDraws: maxDrawsPerSample * size}
-	if found.StepSizes != nil {
-		p.maxDraws = max(movesPerSample, numbersPerSample/rank) * size / len(found.StepSizes)
+	switch {
+	case found.StepSizes == nil:
+	case b.IsCorrection:
+		p.maxDraws, p.endsAtESS = drawsOfCorrection*size, true
+	default:
+		p.maxDraws = max(movesPerSample, numbersPerSample/b.Start.Dim()) * size / len(found.StepSizes)
 	}
 	return p
 }
@@ -71,6 +78,9 @@ func (p *pool) isFull() bool {
 	const patience = 8 // with annealed draws whose ESS a heavy one has spoilt
 	if p.StepSizes != nil && p.sample.ESS() < float64(min(p.size/4, MinESS)) {
 		return p.draws >= patience*p.maxDraws
+	}
+	if p.endsAtESS && p.sample.ESS() >= float64(p.size) {
+		return true
 	}
 	allowed := maxInflation
 	if p.StepSizes == nil && p.draws < cheapDraws*p.size {

@@ -1,5 +1,5 @@
-// Package weighing samples a blend p ∝ exp(−βE)·q^(1−β), and measures its Z, by importance sampling. Programs on the device draw and weigh;
-// the host keeps a priority sample of what they return. A ladder would evaluate every component of q in every step.
+// Package weighing samples a blend p ∝ exp(−βE)·q^(1−β), or a correction exp(−βE)·q, and measures its Z, by importance sampling.
+// Programs on the device draw and weigh; the host keeps a priority sample of what they return. A ladder would evaluate every component of q in every step.
 //
 //	states, found, err := weighing.Sample(ctx, b, blend, n, stream, nil)
 //	more, _, err := weighing.Sample(ctx, b, blend, 1, other, found) // measures nothing again
@@ -8,6 +8,7 @@
 //
 //   - Draws of q, with the weights exp(−βV) for V = E + log q.
 //   - Draws of a small mixture that are annealed to the blend (anneal.go). They bridge the many nats by which a network leads on wide rows.
+//     Those of a correction begin at q itself, and also choose its β (path.go).
 //   - Draws of q whose heavy weights are cut off, and chains that measure what the cut loses (bridge.go).
 package weighing
 
@@ -41,6 +42,8 @@ var ErrNeedsLadder = errors.New("the blend needs a ladder")
 type Blend struct {
 	Network models.Energy // E, with its wall
 	Theta   []float32
+	// IsCorrection says that the density is exp(−βE)·q. The weight of a draw then has only E and the factor of its own component.
+	IsCorrection bool
 	flat.Blending
 	// Mixture is q: a [*students.Mixture], or in runs of earlier versions a [*models.NormalMixture].
 	Mixture models.Density
@@ -103,7 +106,7 @@ func Sample(ctx context.Context, b *backend.Backend, blend Blend, n int, stream 
 	defer w.close()
 	var p *pool
 	if known != nil {
-		p = newPool(*known, n, w.Start.Dim())
+		p = w.newPool(*known, n)
 		if known.StepSizes != nil {
 			w.prepareAnnealer(ctx, max(minRows/2, min(minRows, p.maxDraws))) // Few samples need fewer draws than fill the vectors.
 		}
@@ -128,7 +131,7 @@ func SampleInsteadOfLadder(ctx context.Context, b *backend.Backend, blend Blend,
 	const minJudgedDraws, maxDrawsPerESS, maxErrors = 50_000, 30, 3
 	w := newWeigher(ctx, b, blend, stream)
 	defer w.close()
-	p := newPool(Findings{LogZ: logZ, LogZError: stdErr}, n, w.Start.Dim())
+	p := w.newPool(Findings{LogZ: logZ, LogZError: stdErr}, n)
 	p.maxDraws = 2 * maxDrawsPerESS * n
 	isInDoubt := func() bool {
 		ess := p.sample.ESS()
@@ -159,13 +162,13 @@ func (w *weigher) measure(ctx context.Context, n int) (*pool, error) {
 func (w *weigher) measurePlainly(ctx context.Context, n int) (p *pool, isTrusted bool, err error) {
 	var method Method
 	for stage, isDone := effort.Start(), false; !isDone; {
-		p = newPool(Findings{Method: method}, n, w.Start.Dim())
+		p = w.newPool(Findings{Method: method}, n)
 		hasHeavyTail, err := w.measureStage(ctx, p, stage.Draws)
 		if err != nil {
 			return nil, false, err
 		}
 		ess := p.sample.ESS()
-		method.Thinned = method.Thinned || w.large != nil && students.GroupSize*ess < float64(p.draws)
+		method.Thinned = method.Thinned || w.large != nil && !w.IsCorrection && students.GroupSize*ess < float64(p.draws)
 		isTrusted = effort.Trusts(ess, hasHeavyTail)
 		stage, isDone = effort.Next(stage, ess, hasHeavyTail)
 	}

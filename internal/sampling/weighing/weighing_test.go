@@ -160,7 +160,7 @@ func TestTheBridgeMeasuresHeavyWeights(t *testing.T) {
 	blend, e := newBlend(11, 6) // 450 draws for an effective one
 	w := newWeigher(t.Context(), openBackend(t, 1), blend, newStream(0))
 	defer w.close()
-	p := newPool(Findings{Method: Method{Thinned: true}}, n, e.dim)
+	p := blend.newPool(Findings{Method: Method{Thinned: true}}, n)
 	if err := w.measureByBridge(t.Context(), p); err != nil {
 		t.Fatal(err)
 	}
@@ -193,7 +193,7 @@ func TestEachMethodWeighsByTheFactors(t *testing.T) {
 			w := newWeigher(t.Context(), openBackend(t, 1), blend, newStream(0))
 			defer w.close()
 			w.prepareAnnealer(t.Context(), minRows)
-			p := newPool(Findings{Method: method}, n, e.dim)
+			p := blend.newPool(Findings{Method: method}, n)
 			_, err := w.measureStage(t.Context(), p, 16_000)
 			if err == nil && name == "bridged" {
 				w.HeldOut = func(n int) []float64 { return mirror(blend.HeldOut(n)) }
@@ -228,7 +228,7 @@ func TestEachMethodKeepsTheBounds(t *testing.T) {
 		w := newWeigher(t.Context(), openBackend(t, 1), blend, newStream(0))
 		defer w.close()
 		w.prepareAnnealer(t.Context(), minRows)
-		p := newPool(Findings{Method: method}, 300, e.dim)
+		p := blend.newPool(Findings{Method: method}, 300)
 		if _, err := w.measureStage(t.Context(), p, 16_000); err != nil {
 			t.Fatal(err)
 		}
@@ -254,7 +254,7 @@ func TestDrawsHaveTheTailsAndTheShapeOfTheirComponents(t *testing.T) {
 	for _, isThinned := range []bool{false, true} {
 		w := newWeigher(t.Context(), openBackend(t, 1), blend, newStream(0))
 		defer w.close()
-		pool := newPool(Findings{Method: Method{Thinned: isThinned}}, 1, 2)
+		pool := Blend{}.newPool(Findings{Method: Method{Thinned: isThinned}}, 1)
 		if _, err := w.measureStage(t.Context(), pool, 200_000); err != nil {
 			t.Fatal(err)
 		}
@@ -296,7 +296,7 @@ func TestAFewHeavyDrawsGiveNoSamples(t *testing.T) {
 }
 
 func TestALaterHeavyDrawRevisesLogZ(t *testing.T) {
-	p := newPool(Findings{LogZError: 0.03}, 1, 1)
+	p := Blend{}.newPool(Findings{LogZError: 0.03}, 1)
 	add := func(logWeights ...float64) {
 		p.add(&weighted{draws: len(logWeights), items: make([][]float32, len(logWeights)), logWeights: logWeights}, newStream(0))
 		p.reviseLogZ()
@@ -313,7 +313,7 @@ func TestALaterHeavyDrawRevisesLogZ(t *testing.T) {
 // The draws have the mean weight 2, of which one has half.
 func TestABridgeGivesWayOnlyToMoreMass(t *testing.T) {
 	for bridged, want := range map[float64]float64{0: math.Log(2), 1: 1} {
-		p := newPool(Findings{LogZ: bridged, LogZError: 0.1, Chains: 128}, 1, 1)
+		p := Blend{}.newPool(Findings{LogZ: bridged, LogZError: 0.1, Chains: 128}, 1)
 		logWeights := append(make([]float64, 999), math.Log(1001))
 		p.add(&weighted{draws: len(logWeights), items: make([][]float32, len(logWeights)), logWeights: logWeights}, newStream(0))
 		if p.reviseLogZ(); math.Abs(p.LogZ-want) > 1e-9 {
@@ -323,7 +323,7 @@ func TestABridgeGivesWayOnlyToMoreMass(t *testing.T) {
 }
 
 func TestAnnealingGoesOnAfterAHeavyDraw(t *testing.T) {
-	p := newPool(Findings{Method: Method{StepSizes: make([]float32, 128)}}, 1, 128)
+	p := Blend{Start: &models.NormalMixture{Means: [][]float64{make([]float64, 128)}}}.newPool(Findings{Method: Method{StepSizes: make([]float32, 128)}}, 1)
 	add := func(logWeights ...float64) {
 		p.add(&weighted{draws: len(logWeights), items: make([][]float32, len(logWeights)), logWeights: logWeights}, newStream(0))
 	}

@@ -89,6 +89,7 @@ var Codes = []Kind{
 	{Code: "not_mixed", Subject: Model, Result: Corrected, Meaning: "an evaluation whose chains do not mix", IsSymptom: true},
 	{Code: "still_improving", Subject: Model, Result: Poorer, Meaning: "a training that ended while it still improved"},
 	{Code: "subfamily_shares", Subject: Model, Result: Poorer, Meaning: "subfamilies with other shares than in the data"},
+	{Code: "cluster_shares", Subject: Model, Result: Poorer, Meaning: "clusters with other shares among the samples of a blend than among the rows"},
 	{Code: "discarded", Subject: Model, Result: Corrected, Meaning: "a network that no step has improved"},
 	{Code: "idle_network", Subject: Model, Result: Poorer, Meaning: "a network that adds next to nothing to its mixture"},
 	{Code: "strong_base", Subject: Model, Result: Right, Meaning: "a base on which a discarded network is usual"},

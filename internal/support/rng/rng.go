@@ -44,6 +44,7 @@ const (
 	Augment    Purpose = 24 // flips and shifts of training images: (batch + 1, place in it)
 	Descent    Purpose = 25 // a descent from the reference over noise levels: (step or batch, group)
 	Regularise Purpose = 26 // anchors of the score prior and starts of the search for spurious minima: (step + 1), and 0 for the draws
+	BaseDraws  Purpose = 27 // of the mixture that a loss compares with the rows: (step, shard)
 )
 
 const (

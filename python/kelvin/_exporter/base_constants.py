@@ -48,12 +48,17 @@ def energy_constants(run: str) -> dict[str, Any]:
         out.update(site_logs=logs, site_normaliser=np.array(np.logaddexp(0, logs).sum() if state_kind(run) == "binary" else 0.0))
     if "kelvin.base.weights" in saved:
         out.update(_mixture_constants(saved), whitening_mean=saved["kelvin.whitening.mean"], whitening=saved["kelvin.whitening.matrix"])
+    if "kelvin.blend.log_factors" in saved:  # The network corrects the mixture, which beta does not multiply.
+        numbers, log_factors = saved["kelvin.base.student"].copy(), saved["kelvin.blend.log_factors"]
+        numbers[2 + int(numbers[1]) :][: len(log_factors)] += log_factors
+        saved = {name: array for name, array in saved.items() if name != "kelvin.base.student"} | {"kelvin.blend.student": numbers}
     if "kelvin.base.student" in saved:
         out.update({f"student_{name}": array for name, array in _student_constants(saved["kelvin.base.student"], len(shift)).items()})
     if "kelvin.blend.beta" in saved:
         large = saved.get("kelvin.blend.student")  # Blends of earlier versions have a Gaussian mixture.
         mixture = _mixture_constants(saved, "blend") if large is None else _student_constants(large, len(shift))
         out.update({f"blend_{name}": array for name, array in mixture.items()}, blend_beta=saved["kelvin.blend.beta"])
+        out.update(blend_power=np.array(1.0 if "kelvin.blend.log_factors" in saved else 1 - out["blend_beta"]))
     if "kelvin.tails" in saved:
         out.update(_tails_constants(saved, out))
     if "kelvin.levels.gain" in saved:

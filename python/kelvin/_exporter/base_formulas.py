@@ -119,7 +119,7 @@ def _energy_of_states(xp: Any, c: dict[str, Any], network: Callable[..., Any], z
     if "blend_beta" in c:
         mixture = _select_prefixed(c, "blend_")
         log_q = (_log_students if "degrees" in mixture else _log_mixture)(xp, mixture, z)
-        energies = c["blend_beta"] * energies - (1 - c["blend_beta"]) * log_q
+        energies = c["blend_beta"] * energies - c["blend_power"] * log_q
     if "floor_level" in c:
         highest = c["floor_level"] - _log_students(xp, _select_prefixed(c, "floor_"), z)
         share = xp.clip(2 * _measure_excess(xp, c["inner_ellipsoid"], z) ** 2, 0, 1)

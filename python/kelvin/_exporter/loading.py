@@ -22,7 +22,7 @@ _OTHER_PARTS = {
     "kelvin.base.mean": "a Gaussian as its base",
     "kelvin.base.logs": "independent sites as its base",
     "kelvin.base.network": "a mixture density network as its base",
-    "kelvin.base.student": "a Student distribution as its base",
+    "kelvin.base.student": "a base of Student distributions",
     "kelvin.blend.beta": "the mixture of its blend",
     "kelvin.levels.gain": "the Gaussian of its noise levels",
     "kelvin.transform": "maps of the columns",

@@ -40,6 +40,7 @@ CIFAR_FILES = f"--set data.path={shlex.quote(str(WORK / 'cifar10'))}"
 LAPTOP, EIGHT, GROUPED = "U-Net for a laptop", "U-Net, eight shards on one card", "grouped convolutions, bf16"
 SYNC, SYNC_GROUPS = "groups in bfloat16", 2
 LARGE = "large mixture"  # whose fit screens its rows on the card, and whose blend is drawn there
+CORRECTION = "correction of that mixture"
 TRAININGS = {
     "two moons": f"examples/two-moons.yaml {SHORT}",
     "two moons, bf16": f"examples/two-moons.yaml {SHORT} --set backend.precision=bf16",
@@ -48,6 +49,7 @@ TRAININGS = {
     "ONNX, HMC and slices": f"examples/python/two-moons.yaml {SHORT} --set sampler.kind=hmc --set sampler.slices=1 --set optimizer.ema=0",
     "mixture reference": f"examples/particles.yaml {WITH_LOG_Z} --set tempering.reference=mixture --set tempering.rungs=3",
     LARGE: f"{shlex.quote(str(WORK / 'wide.yaml'))} {SHORT}",
+    CORRECTION: f"{shlex.quote(str(WORK / 'wide.yaml'))} {SHORT} --set model.base=student_mixture --set loss.kind=logistic_cd",
     "score prior and SOAP": f"examples/python/two-moons.yaml {SHORT} --set optimizer.kind=soap",
     "molecule": f"test/gpu/molecule.yaml {SHORT} --set data.path={shlex.quote(str(WORK / 'frames.npy'))}",
     "flow matching": "examples/flow-matching.yaml",
