@@ -10,11 +10,11 @@ from typing import Any
 import kelvin_model
 import numpy as np
 import torch
-from torch import nn
+from torch import Tensor, nn
 
 from benchmarks.learning import judge, molecules, shapes, tasks, wide
 from benchmarks.learning.controls import CONTROLS, train_flow
-from benchmarks.learning.mixtures import Mixture, read_large_mixture, read_mixture, read_spanning_columns
+from benchmarks.learning.mixtures import Mixture, Students, read_large_mixture, read_mixture, read_spanning_columns
 from benchmarks.learning.physics import SYSTEMS, Coefficients, System
 from benchmarks.learning.tasks import NETWORKS
 from benchmarks.program import time_phases
@@ -93,7 +93,8 @@ class Case:
                 self.task = shapes.Spanned(self.task, columns)
                 self.rows, self.test, self.embed, self.mixture = self.rows[:, columns], self.test[:, columns], self.task.embed, None
                 figures["log_volume"] = self.task.log_volume
-            error = self.task.error(lambda x: whole(self.embed(x)), self.rows, choose_proposal(found, self.mixture, large))._asdict()
+            anneal = self.prepare_annealing(net, whole, large, blend) if large and blend.get("in_use") else None
+            error = self.task.error(lambda x: whole(self.embed(x)), self.rows, choose_proposal(found, self.mixture, large), anneal)._asdict()
             figures |= {f"{key}_at_least" if is_withheld and key in ("kl", "nll") else key: value for key, value in error.items()}
             figures |= self.measure_ladder(program, run) | ({"beta": blend["beta"]} if blend.get("in_use") else {})
         self.show("Kelvin", steps=found["step"], seconds=sum(phases.values()), phases=phases, **figures, **coefficients_of(net))
@@ -103,6 +104,19 @@ class Case:
         if large and blend and not blend["in_use"]:
             self.show_blend(lambda x: whole(self.embed(x)), large, blend)
         return net
+
+    def prepare_annealing(self, net: nn.Module, whole: judge.Energy, q: Students, found: dict[str, Any]) -> judge.Annealing | None:
+        """The annealing for a model whose energy is β·net − log q with the factors, where the usual one has an ESS of ten; None for another model."""
+        beta, log_factors = found["beta"], torch.tensor(found.get("log_factors", [0.0] * len(q.weights)))
+        rows, space = self.rows[:100], judge.FarSpace(self.rows)
+
+        def correct(x: Tensor) -> Tensor:
+            return beta * (net(self.embed(x)).flatten() + 2 * (space.radius(x) - space.wall).relu().square())  # type: ignore[no-any-return]
+
+        rebuilt = judge.evaluate(lambda x: correct(x) - (q.log_terms(x) + log_factors[:, None]).logsumexp((1, 2)), rows)
+        if (rebuilt - judge.evaluate(lambda x: whole(self.embed(x)), rows)).abs().median() > 0.01:
+            return None
+        return lambda: judge.anneal_correction(correct, q, log_factors)
 
     def show_blend(self, energy: judge.Energy, mixture: Mixture, found: dict[str, Any]) -> None:
         """Prints the error of the blend of a network and its large mixture, with the β and the factors that Kelvin has chosen."""

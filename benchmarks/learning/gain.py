@@ -4,7 +4,7 @@
 
 Each run has the defaults, and a multiple of their steps. Beside the JSON lines of benchmarks.learning, whose `nll` has the judge's own log Z,
 it prints the gain over the mixture, and the total variation between the shares of ten k-means clusters among the samples and among the
-test rows. The control is Kelvin's default flow, with its own likelihood. wide.py says where the files of $KELVIN_DATA come from.
+rows. The control is Kelvin's default flow, with its own likelihood. wide.py says where the files of $KELVIN_DATA come from.
 """
 import argparse
 import pathlib
@@ -30,10 +30,10 @@ class FlowCase(Case):
 
 
 def compare_shares(case: Case, run: pathlib.Path) -> float:
-    """The total variation between the clusters of the samples of a run and those of the test rows."""
+    """The total variation between the clusters of the samples of a run and those of the rows."""
     clusters = KMeans(CLUSTERS, n_init=3, random_state=0).fit(case.rows[:10_000].numpy())
     samples = np.load(run / "samples.npz")["x"].astype("float32")
-    first, second = (np.bincount(clusters.predict(x), minlength=CLUSTERS) / len(x) for x in (samples, case.test.numpy()))
+    first, second = (np.bincount(clusters.predict(x), minlength=CLUSTERS) / len(x) for x in (samples, case.rows.numpy()))
     return float(abs(first - second).sum() / 2)
 
 

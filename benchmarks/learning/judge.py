@@ -6,9 +6,10 @@ from collections.abc import Callable
 import torch
 from torch import Tensor
 
-from benchmarks.learning.mixtures import Mixture
+from benchmarks.learning.mixtures import Mixture, Students
 
 Energy = Callable[[Tensor], Tensor]
+Annealing = Callable[[], tuple[Tensor, Tensor]]  # gives states and their log weights
 
 MIN_ESS = 100  # of an importance sample that needs no annealing
 NEAR_SHARE = 0.999  # of the rows; the space beyond them is far
@@ -60,6 +61,45 @@ def anneal(energy: Energy, start: Mixture, rows: Tensor, levels: int = 200, chai
         x = torch.where(accepted[:, None], proposal, x)
         size *= math.exp(0.5 * (float(accepted.float().mean()) - 0.6))
     return x, log_weights
+
+
+def anneal_correction(correction: Energy, q: Students, log_factors: Tensor, levels: int = 300, particles: int = 2048, leaps: int = 3) -> tuple[Tensor, Tensor]:
+    """Sequential Monte Carlo from q to q·exp(−correction), whose components have the factors [K]. Returns states and their log weights, as
+    anneal does. A particle keeps its component, and moves by HMC in the coordinates in which that is a standard Student distribution."""
+    k = torch.multinomial(q.weights, particles, True)
+    degrees = q.degrees.float()[k]
+    y = torch.randn(particles, q.dim) * torch.distributions.Gamma(degrees / 2, degrees / 2).sample().rsqrt()[:, None]
+    log_weights, size = log_factors[k].double(), 0.3
+
+    def locate(y: Tensor) -> Tensor:
+        return q.means[k] + (factors @ y[..., None])[..., 0]
+
+    def measure(y: Tensor, beta: float) -> tuple[Tensor, Tensor, Tensor]:
+        y = y.detach().requires_grad_()
+        f = correction(locate(y)).flatten()
+        tempered = beta * f + (degrees + q.dim) / 2 * (y.square().sum(1) / degrees).log1p()
+        return tempered.detach(), torch.autograd.grad(tempered.sum(), y)[0], f.detach()
+
+    factors = q.factors[k]
+    betas = (torch.linspace(0, 1, levels + 1) ** 1.5).tolist()
+    for before, beta in zip(betas, betas[1:]):
+        here, gradient, f = measure(y, beta)
+        log_weights -= (beta - before) * f
+        proposal, momentum = y, torch.randn_like(y)
+        step = size * (0.5 * torch.randn(particles, 1)).exp()
+        total = here + momentum.square().sum(1) / 2
+        for _ in range(leaps):
+            momentum = momentum - step / 2 * gradient
+            proposal = proposal + step * momentum
+            here, gradient, _ = measure(proposal, beta)
+            momentum = momentum - step / 2 * gradient
+        accepted = torch.rand(particles).log() < total - here - momentum.square().sum(1) / 2
+        y = torch.where(accepted[:, None], proposal, y)
+        size *= math.exp(0.5 * (float(accepted.float().mean()) - 0.7))
+        if effective_size(log_weights) < particles / 4:
+            chosen = torch.multinomial(log_weights.softmax(0), particles, True)
+            k, y, degrees, factors, log_weights = k[chosen], y[chosen], degrees[chosen], factors[chosen], torch.full_like(log_weights, log_mean_exp(log_weights))
+    return locate(y), log_weights
 
 
 class FarSpace:

@@ -62,15 +62,22 @@ def read_facts(run: pathlib.Path) -> dict[str, Tensor]:
     return load_file(max((run / "cuts").glob("*/*facts.safetensors")))  # Groups have a prefix.
 
 
+def read_large_numbers(run: pathlib.Path) -> Tensor | None:
+    """The stored large mixture, which may be the base."""
+    facts = read_facts(run)
+    base = facts.get("kelvin.base.student")
+    return base if base is not None and base[0] > 1 else facts.get("large_mixture")
+
+
 def read_spanning_columns(run: pathlib.Path) -> list[int]:
     """The columns that the large mixture of a run describes, which span its subspace; none without that mixture."""
-    numbers = read_facts(run).get("large_mixture")
+    numbers = read_large_numbers(run)
     return [] if numbers is None else numbers[2 : 2 + int(numbers[1])].int().tolist()
 
 
 def read_large_mixture(run: pathlib.Path) -> Students | None:
     """The large mixture of a run, of the columns that describe its subspace and without its bounds; None if it has none."""
-    numbers = read_facts(run).get("large_mixture")
+    numbers = read_large_numbers(run)
     if numbers is None:
         return None
     count, rank = map(int, numbers[:2])

@@ -105,7 +105,7 @@ class Molecule(System):
         return float((true * np.log(np.maximum(true, 1e-12) / np.maximum(found, 1e-6))).sum()), abs(rare - true_rare)
 
     @torch.random.fork_rng(devices=[])
-    def error(self, energy: Energy, rows: Tensor | None = None, mixture: Mixture | None = None) -> Error:
+    def error(self, energy: Energy, rows: Tensor | None = None, mixture: Mixture | None = None, anneal: judge.Annealing | None = None) -> Error:
         """Importance sampling in internal coordinates. It sees intact molecules only, and the energy must not depend on rotations."""
         torch.manual_seed(0)
         q = self.mixture.propose(DRAWS)

@@ -12,6 +12,7 @@ from numpy.random import Generator
 from scipy.interpolate import BSpline
 from torch import Tensor, nn
 
+from benchmarks.learning.judge import Annealing
 from benchmarks.learning.mixtures import Mixture
 from benchmarks.learning.tasks import Energy, Error, Task, log_sum_exp, mlp
 
@@ -41,7 +42,7 @@ class System(Task):
         return self.draw(self.rows, np.random.default_rng(1000))
 
     @torch.no_grad()
-    def error(self, energy: Energy, rows: Tensor | None = None, mixture: Mixture | None = None) -> Error:
+    def error(self, energy: Energy, rows: Tensor | None = None, mixture: Mixture | None = None, anneal: Annealing | None = None) -> Error:
         """Reweights true rows. That is a lower bound of the KL divergence, which misses mass where the truth has none."""
         excess = energy(torch.tensor(self.fresh).float()).flatten().double().numpy() + self.log_p(self.fresh)
         weights = excess.mean() - excess

@@ -169,9 +169,9 @@ class Task(abc.ABC):
         return float(abs(self.shares_of(x, weights) - self.true_shares).sum() / 2)
 
     @torch.random.fork_rng(devices=[])
-    def error(self, energy: Energy, rows: Tensor | None = None, mixture: Mixture | None = None) -> Error:
+    def error(self, energy: Energy, rows: Tensor | None = None, mixture: Mixture | None = None, anneal: judge.Annealing | None = None) -> Error:
         """Measures a model, with the same random numbers for all. Its training rows, if given, say where the wall is. The
-        mixture that is a part of it, if given, is a further proposal."""
+        mixture that is a part of it, if given, is a further proposal. anneal replaces that of the judge."""
         torch.manual_seed(0)
         test, entropy, draws, log_q = self.probes
         rows = torch.tensor(test).float() if rows is None else rows
@@ -185,7 +185,7 @@ class Task(abc.ABC):
                 of_mixture = drawn, -judge.evaluate(energy, drawn) - judge.evaluate(mixture.log_prob, drawn)
                 x, log_weights = max((x, log_weights), of_mixture, key=lambda sample: judge.effective_size(sample[1]))
             if judge.effective_size(log_weights) < judge.MIN_ESS:
-                annealed = judge.anneal(energy, mixture or fit_mixture(rows), rows)
+                annealed = anneal() if anneal else judge.anneal(energy, mixture or fit_mixture(rows), rows)
                 x, log_weights = max((x, log_weights), annealed, key=lambda sample: judge.log_mean_exp(sample[1]))
             space = judge.FarSpace(rows)
             near, far = (judge.log_mean_exp(log_weights.where(space.contains(x) == is_far, -math.inf)) for is_far in (False, True))

@@ -5,8 +5,15 @@ miniboone  miniboone/val.npy and test.npy are from data/miniboone of github.com/
 codes      The 40 numbers in which a small autoencoder describes each digit of train-images-idx3-ubyte. They are kept as codes.npy.
 sentences  Principal components of the embeddings of all-MiniLM-L6-v2 for comments of Go's standard library. They are computed once, with
            onnxruntime and huggingface_hub, and kept as sentences.npy.
+
+No default may be chosen on these two:
+
+fashion    64 principal components of Fashion-MNIST, from data/fashion/train-images-idx3-ubyte.gz of github.com/zalandoresearch/fashion-mnist,
+           as fashion/train-images-idx3-ubyte.gz.
+words      40 principal components of the embeddings of the 30,522 word pieces of all-MiniLM-L6-v2, with its unused ones.
 """
 import functools
+import gzip
 import json
 import os
 import pathlib
@@ -25,7 +32,7 @@ from benchmarks.learning.tasks import Task
 PATCHES, TEST_PATCHES = 100_000, 10_000
 SENTENCES, TEST_SENTENCES = 11_000, 3000
 CODE = 40
-ENCODER = "Xenova/all-MiniLM-L6-v2"
+ENCODER, WORD_PIECES = "Xenova/all-MiniLM-L6-v2", "sentence-transformers/all-MiniLM-L6-v2"
 
 
 def read_bsds(rng: Generator) -> list[np.ndarray]:
@@ -125,9 +132,30 @@ def read_codes(_: Generator) -> list[np.ndarray]:
     return np.split(np.load(kept), [REAL_ROWS])
 
 
+def keep_principal_components(x: np.ndarray, columns: int, rows: int) -> list[np.ndarray]:
+    """So many rows for the training and those for the test, in the largest axes of the former."""
+    x = x[: rows + REAL_TEST_ROWS] - x[:rows].mean(0)
+    return np.split(x @ np.linalg.eigh(x[:rows].T @ x[:rows])[1][:, -columns:], [rows])
+
+
+def read_fashion(rng: Generator) -> list[np.ndarray]:
+    images = np.frombuffer(gzip.decompress(find_file("fashion/train-images-idx3-ubyte.gz").read_bytes()), "u1", offset=16).reshape(-1, 784)
+    return keep_principal_components(rng.permutation(images).astype("f4") / 255, 64, REAL_ROWS)
+
+
+def read_words(rng: Generator) -> list[np.ndarray]:
+    from huggingface_hub import hf_hub_download
+    from safetensors.numpy import load_file
+
+    x = load_file(hf_hub_download(WORD_PIECES, "model.safetensors"))["embeddings.word_embeddings.weight"]
+    return keep_principal_components(rng.permutation(x), 40, len(x) - REAL_TEST_ROWS)
+
+
 TASKS: dict[str, Task] = {
     "bsds": RealRows(read_bsds),
     "codes": RealRows(read_codes),
+    "fashion": RealRows(read_fashion),
+    "words": RealRows(read_words),
     "miniboone": RealRows(read_miniboone),
     **{f"sentences{columns}": RealRows(functools.partial(read_sentences, columns)) for columns in (64, 256, 384)},
 }
