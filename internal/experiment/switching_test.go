@@ -30,7 +30,7 @@ func TestEveryKindOnEveryExample(t *testing.T) {
 			}
 		}
 	}
-	own["data.dataset=fasta"]++ // its states are discrete, for which a flow needs both another loss and an energy
+	own["data.dataset=fasta"]++    // its states are discrete, for which a flow needs both another loss and an energy
 	own["loss.kind=logistic_cd"]++ // the energy that a field gets may be no dense network
 	for _, k := range models.Kinds() {
 		for _, p := range k.Params {

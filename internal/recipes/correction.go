@@ -36,12 +36,15 @@ func (d *draft) classifyCorrection() {
 // prefersCorrection reports whether a dense network has many wide rows of which some are held out, and nothing that asks for chains.
 // Within bounds on many columns, few draws of the mixture may lie.
 func (d *draft) prefersCorrection() bool {
-	rows := d.rows
-	isWide := rows.Dim > measure.MaxFlatDim && rows.Effective >= minRowsPerColumn*rows.Dim && !d.readsImages && !rows.IsPotential
+	isWide := d.hasManyWideRows() && !d.rows.IsPotential
 	base := cmp.Or(d.Model.Base, d.in.Start.Base)
 	level, _ := experiment.FindLevel(d.Config)
 	isOpen := level > experiment.NoRecipe && !d.own.Loop && !d.own.HasSteps && d.network.TermsOfNegatives == 0 && !d.HasBounds() && d.Optimizer.Kind != "sgd"
 	return (isWide && base == "" || base == largeBase) && isOpen && holdsRowsOut(d.Data, d.own.Rows) && !slices.ContainsFunc(d.ListGivenKeys(), asksForChains)
+}
+
+func (d *draft) hasManyWideRows() bool {
+	return d.rows.Dim > measure.MaxFlatDim && d.rows.Effective >= minRowsPerColumn*d.rows.Dim && !d.readsImages
 }
 
 // asksForChains reports whether a key is about the loss, or about the chains of a training or their regularisation.

@@ -30,11 +30,11 @@ func (d *draft) fillField() {
 	d.fillEarlyStoppingByDefault()
 }
 
-// fillWideFlow spends the steps of flow matching on wide rows at the times at which noise and rows mix, and its weights on the rows instead
+// fillWideFlow spends the steps of flow matching on many wide rows at the times at which noise and rows mix, and its weights on the rows instead
 // of the time. Keys of the path or the network keep the general defaults of theirs.
 func (d *draft) fillWideFlow() {
 	l, m := &d.Loss, &d.Model
-	if l.Kind != "flow_matching" || d.rows.Dim <= measure.MaxFlatDim || d.readsImages || !d.isField || d.recipe.Name != Field {
+	if l.Kind != "flow_matching" || !d.hasManyWideRows() || !d.isField || d.recipe.Name != Field {
 		return
 	}
 	if !slices.ContainsFunc([]string{"loss.t_sampler", "loss.t_p_mean", "loss.t_p_std", "loss.interpolant"}, d.IsGiven) {
