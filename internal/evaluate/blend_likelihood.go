@@ -1,10 +1,13 @@
 package evaluate
 
 import (
+	"cmp"
+	"fmt"
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -21,8 +24,18 @@ func (e Evaluator) addBlendLikelihood(ev *Evaluation, l engine.Learner) error {
 	if err == nil {
 		e.setNLL(ev, byImportance, nll, logZ, math.Hypot(stdErr, weighed.LogZError))
 		ev.LogZError = &weighed.LogZError
+		ev.NLLDoubt = cmp.Or(ev.NLLDoubt, doubtAnnealing(weighed))
 	}
 	return err
+}
+
+// doubtAnnealing returns why annealed draws may lack mass; "" unless a few of them have most of the weight. Their moves aim at a third.
+func doubtAnnealing(found *weighing.Findings) string {
+	const maxDrawsPerESS = 15
+	if found.StepSizes == nil || found.ESS*maxDrawsPerESS >= float64(found.Draws) {
+		return ""
+	}
+	return fmt.Sprintf("the annealed draws for log Z have an ESS of %.0f in %d, and may lack mass: train with fewer steps, or more weight decay", found.ESS, found.Draws)
 }
 
 // checkBlend returns the likelihood of the evaluator's test rows under the best blend of the learner's network, as values of a record; nil

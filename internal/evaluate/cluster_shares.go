@@ -37,7 +37,7 @@ func (e Evaluator) compareClusters(ev *Evaluation) {
 		return
 	}
 	ev.Status, ev.SamplesStatus = tempering.StatusMissesKnown, tempering.StatusMissesKnown
-	ev.Verdict = ev.Status.Phrase() + ": " + e.describeClusterShares(ev).Problem + "; log Z and the likelihood hold"
+	ev.Verdict = ev.Status.Phrase() + ": " + e.describeClusterShares(ev).Problem
 	ev.SamplesVerdict = ev.Verdict
 }
 

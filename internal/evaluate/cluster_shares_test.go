@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
+	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 )
 
@@ -21,5 +22,21 @@ func TestTheNoiseOfSharesIsThatOfExactSamples(t *testing.T) {
 	}
 	if tv, _ := compareShares([]int{0, 0, 1, 9}, []int{0, 1}, 2); tv != 0.25 {
 		t.Errorf("a total variation of %g, want 0.25", tv)
+	}
+}
+
+func TestAnnealedDrawsWithFewHeavyWeightsAreDoubted(t *testing.T) {
+	annealed := weighing.Method{StepSizes: make([]float32, 64)}
+	for _, tc := range []struct {
+		found     weighing.Findings
+		isDoubted bool
+	}{
+		{weighing.Findings{Method: annealed, ESS: 440, Draws: 10_000}, true},
+		{weighing.Findings{Method: annealed, ESS: 1100, Draws: 10_000}, false},
+		{weighing.Findings{ESS: 8000, Draws: 4_000_000}, false},
+	} {
+		if doubt := doubtAnnealing(&tc.found); (doubt != "") != tc.isDoubted {
+			t.Errorf("%s: the doubt %q", tc.found.Verdict(), doubt)
+		}
 	}
 }

@@ -24,7 +24,9 @@ const (
 
 // classifyCorrection replaces the recipe of dense networks where its loss is logistic_cd, or becomes so by default.
 func (d *draft) classifyCorrection() {
-	if d.recipe.Name != Dense || !d.Loss.DrawsBase() && !d.prefersCorrection() {
+	mayBeDense := d.recipe.Name == Plain && d.rows.Dim == 0 && d.in.Earlier == nil && !d.Data.Discrete() && !d.Model.IsField() // Its rows are not known here.
+	isAsked := d.Loss.DrawsBase() && (d.recipe.Name == Dense || mayBeDense)
+	if !isAsked && (d.recipe.Name != Dense || !d.prefersCorrection()) {
 		return
 	}
 	if d.HasDefault("loss.kind") {
@@ -96,5 +98,5 @@ func chooseLengthOfCorrection(rows, weights int) int {
 // values jump by several nats in a step saturates the logistic loss.
 func rateOfCorrection(n int) float64 {
 	const highestRate, rateOfOne, power = 0.02, 30, -0.75
-	return min(highestRate, twoDigits(rateOfOne*math.Pow(float64(n), power)))
+	return min(highestRate, twoDigits(rateOfOne*math.Pow(float64(max(1, n)), power)))
 }

@@ -29,6 +29,7 @@ func TestPartsOfABatchMakeItsGradient(t *testing.T) {
 		return out
 	}
 	every := maps.Clone(everyLoss())
+	delete(every, "logistic_cd") // Each part has draws and chains of its own, which the script correction of internal/cli tests.
 	every["energy_matching of plain means"] = losses.Config{Kind: "energy_matching", CDTrimFraction: new(0.0), CDClamp: new(-1.0)}
 	for _, name := range slices.Sorted(maps.Keys(every)) {
 		t.Run(name, func(t *testing.T) {

@@ -60,12 +60,15 @@ def test_few_rows_with_a_derived_column_get_a_normalised_blend():
     np.testing.assert_allclose(samples[:, 0] + samples[:, 1], samples[:, 2], atol=1e-5)
     assert samples[:, 0].std() == pytest.approx(3**-0.5, abs=0.1)
 
+
 def test_a_correction_is_normalised_and_exported(tmp_path):
     random = np.random.default_rng(1)
     layout = {"w": (10, (2, 32)), "b": (10, (32,)), "v": (0.1, (32,))}
     first = {name: random.normal(0, scale, shape).astype("float32") for name, (scale, shape) in layout.items()}
     x = random.uniform(-1, 1, (1500, 2)).astype("float32")
-    run = kelvin.train(x, (network, first), loss="logistic_cd", steps=600, progress=False, backend={"kind": "go"}, evaluate={"figures": False})
+    run = kelvin.train(
+        x, (network, first), loss="logistic_cd", steps=600, progress=False, backend={"kind": "go"}, evaluate={"figures": False}
+    )
     assert run.evaluation["blend"]["beta"] > 0 and run.evaluation["gain"] > 0
     side, cell = np.linspace(-3, 3, 241, retstep=True)
     grid = np.stack(np.meshgrid(side, side), 2).reshape(-1, 2).astype("float32")

@@ -83,11 +83,16 @@ func TestABlendAgreesWithQuadrature(t *testing.T) {
 	network := must(models.NewGaussianMixture([]float64{0.02, 0.98}, modeMeans, []float64{0.5}))
 	m := withProposal(network, []float64{-3, 3}, []float64{1, 1e-5})
 	ofNetwork := round([]float64{0.02, 0.98}, modeMeans, 0.5)
-	for _, logFactors := range [][]float32{nil, {3, -2}} {
-		blending, q := flat.Blending{Beta: beta, LogFactors: logFactors}, m.Large.Reweigh(logFactors)
-		m.Energy, m.Blend = flat.Blend{Network: network, Wall: flat.Base{0, 0, 1, 1, 100}, Mixture: q, Blending: blending}, &Blend{network, blending}
+	for _, tc := range []struct {
+		logFactors []float32
+		corrected  models.Density
+		power      float64
+	}{{nil, nil, 1 - beta}, {[]float32{3, -2}, nil, 1 - beta}, {[]float32{-2, 3}, m.Large, 1}} {
+		blending, q := flat.Blending{Beta: beta, LogFactors: tc.logFactors}, m.Large.Reweigh(tc.logFactors)
+		m.Energy = flat.Blend{Network: network, Wall: flat.Base{0, 0, 1, 1, 100}, Mixture: q, Corrected: tc.corrected, Blending: blending}
+		m.Blend = &Blend{network, blending, tc.power}
 		want := integrate(func(x, y float64) float64 {
-			return beta*(ofNetwork(x, y)+*m.LogZ) + (1-beta)*q.LogDensities([]float64{x, y})[0]
+			return beta*(ofNetwork(x, y)+*m.LogZ) + tc.power*q.LogDensities([]float64{x, y})[0]
 		}, known)
 		checkRow(t, m, []float64{known, gap}, 40, want.mean, -want.logZ)
 	}

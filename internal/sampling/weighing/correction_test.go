@@ -110,6 +110,10 @@ func TestThePathFindsBetaUnderHeavyTails(t *testing.T) {
 		t.Errorf("the draws have the mean energy %g and log Z %g, want %g and %g", mean, weights.LogZ, want, math.Log(z(fit.Beta)))
 	}
 
+	// Rows at the lowest energy would want any β, but the draws cannot follow.
+	if fit, err = path.FitBeta(t.Context(), 0, Search{MaxBeta: 1e6, Draws: 256, Moves: 64}); err != nil || fit.work > maxWork || fit.Beta > 1e5 {
+		t.Errorf("β = %g with the work %g, want one that annealing can measure: %v", fit.Beta, fit.work, err)
+	}
 	if fit, err = path.FitBeta(t.Context(), 1e3, Search{MaxBeta: 1.5, Draws: 256, Moves: 16}); err != nil || fit.Beta != 0 {
 		t.Errorf("β = %g for rows that the correction makes less likely, want 0: %v", fit.Beta, err)
 	}

@@ -41,7 +41,11 @@ type Fit struct {
 	work            float64 // see [measureWork]
 }
 
-// FitBeta returns the β that makes rows with a mean of E likeliest. Few moves give too low a log Z, and so too high a β and likelihood.
+// maxWork is that of about 600 moves. A sharper correction has wells that few draws find, so that log Z is too low by far more than its error.
+const maxWork = 700
+
+// FitBeta returns the β that makes rows with a mean of E likeliest, among those that annealing can measure. Few moves give too low a log Z, and
+// so too high a β and likelihood.
 func (p *Path) FitBeta(ctx context.Context, meanEnergy float64, s Search) (best Fit, err error) {
 	const pastMaximum = 0.1 // in nats, and as a share of the gain; the likelihood is concave in β
 	a := p.weigher.annealer
@@ -64,11 +68,12 @@ func (p *Path) FitBeta(ctx context.Context, meanEnergy float64, s Search) (best 
 		}
 		beta, weights := float64(at(move)), importance.Normalise(logWeights)
 		gain := -float64(beta*meanEnergy) - weights.LogZ
-		if weights.ESS == 0 || gain < bestGain-pastMaximum*(1+bestGain) {
+		work := measureWork(logWeights, move+1)
+		if weights.ESS == 0 || work > maxWork || gain < bestGain-pastMaximum*(1+bestGain) {
 			break
 		}
 		if gain > bestGain {
-			best, bestGain = Fit{beta, weights.LogZ, weights.LogZError(), measureWork(logWeights, move+1)}, gain
+			best, bestGain = Fit{beta, weights.LogZ, weights.LogZError(), work}, gain
 		}
 		accepted := 0.0
 		for _, b := range batches {
