@@ -138,6 +138,10 @@ type blendFitter func(ctx context.Context, maxBeta float64) (flat.Blending, *ble
 
 // fitWithoutFarMass lowers the limit of β until the blend has no mass far from the rows that its draws lack.
 func (e Evaluator) fitWithoutFarMass(ctx context.Context, b *backend.Backend, w model.Snapshot, fit blendFitter, maxBeta float64) (*Blend, error) {
+	kept := 0.5
+	if model.IsCorrection(e.Model) { // Half of its β would cost it a third of its gain.
+		kept = 0.8
+	}
 	for {
 		blending, withFactors, err := fit(ctx, maxBeta)
 		if err != nil {
@@ -146,7 +150,7 @@ func (e Evaluator) fitWithoutFarMass(ctx context.Context, b *backend.Backend, w 
 		if isMissing, err := e.missesFarMass(ctx, b, w, blending, withFactors); err != nil || !isMissing {
 			return e.reportBlend(withFactors, blending), err
 		}
-		maxBeta = blending.Beta / 2 // The mass of a spurious minimum falls exponentially with β.
+		maxBeta = blending.Beta * kept // The mass of a spurious minimum falls exponentially with β.
 	}
 }
 
@@ -256,6 +260,9 @@ func (e Evaluator) missesFarMass(ctx context.Context, b *backend.Backend, w mode
 	var states []float32
 	for _, i := range importance.Systematic(weights.Shares, resampled, 0.5) {
 		states = append(states, s.x[i*dim:][:dim]...)
+	}
+	if model.IsCorrection(e.Model) { // Later draws may lack what these have found, and no ladder could take over. So it counts, found or not.
+		states = nil
 	}
 	missed, err := e.findMissedMass(ctx, b, model.BlendSpec(e.Model, e.Spec(), blending), w.Theta, backend.To64(states), weights.LogZ, 1)
 	return missed != nil, err

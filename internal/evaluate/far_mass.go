@@ -79,8 +79,8 @@ func MeasureMassBeyondWall(ctx context.Context, b *backend.Backend, m *model.Mod
 	return missed.Expected, nil
 }
 
-// findMissedMass searches the energy of chains for mass far from the rows that samples [n·dim] and their log Z lack; nil if it finds none. The
-// search begins at the radius of the wall times widening.
+// findMissedMass searches the energy of chains for mass far from the rows that samples [n·dim], or nil, and their log Z lack; nil if it finds none.
+// The search begins at the radius of the wall times widening.
 func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, spec engine.Spec, theta []float32, samples []float64, logZ, widening float64) (*tempering.Elsewhere, error) {
 	wall, region := e.findFarRegion()
 	whole := spec.Energy()
@@ -117,7 +117,10 @@ func (e Evaluator) findMissedMass(ctx context.Context, b *backend.Backend, spec 
 	if err != nil || math.IsInf(logMass, -1) {
 		return nil, err
 	}
-	sampled := region.Share(wall.Whiten(in.Select(samples), dim))
+	sampled := 0.0
+	if len(samples) > 0 {
+		sampled = region.Share(wall.Whiten(in.Select(samples), dim))
+	}
 	logNear := logZ + math.Log1p(-sampled)
 	share := 1 / (1 + math.Exp(logNear-logMass))
 	if !(share >= minFarShare) || sampled >= share/2 {

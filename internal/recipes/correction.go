@@ -36,9 +36,10 @@ func (d *draft) classifyCorrection() {
 }
 
 // prefersCorrection reports whether a dense network has many wide rows of which some are held out, and nothing that asks for chains.
-// Within bounds on many columns, few draws of the mixture may lie.
+// Within bounds on many columns, few draws of the mixture may lie. Far rows put the wall far away, and no draw or chain would keep the
+// network from falling on the way there.
 func (d *draft) prefersCorrection() bool {
-	isWide := d.hasManyWideRows() && !d.rows.IsPotential
+	isWide := d.hasManyWideRows() && !d.rows.IsPotential && !d.rows.HaveFarRows()
 	base := cmp.Or(d.Model.Base, d.in.Start.Base)
 	level, _ := experiment.FindLevel(d.Config)
 	isOpen := level > experiment.NoRecipe && !d.own.Loop && !d.own.HasSteps && d.network.TermsOfNegatives == 0 && !d.HasBounds() && d.Optimizer.Kind != "sgd"

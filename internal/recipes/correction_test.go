@@ -14,12 +14,17 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
-// parseWideRows returns a function that reads an experiment on so many standard normal rows, with overrides.
-func parseWideRows(t *testing.T, rows, dim int) func(sets ...string) (*experiment.Config, error) {
+// parseWideRows returns a function that reads an experiment on so many standard normal rows, with overrides. Their first five
+// rows begin with another number.
+func parseWideRows(t *testing.T, rows, dim int, first float64) func(sets ...string) (*experiment.Config, error) {
 	t.Helper()
 	t.Chdir(t.TempDir())
 	var file bytes.Buffer
-	x := datasets.Array{Name: "x", Shape: []int{rows, dim}, Data: rng.New(1, rng.Dataset, 0, 0).Normals(rows * dim)}
+	values := rng.New(1, rng.Dataset, 0, 0).Normals(rows * dim)
+	for i := range 5 {
+		values[i*dim] = first
+	}
+	x := datasets.Array{Name: "x", Shape: []int{rows, dim}, Data: values}
 	if err := errors.Join(datasets.WriteNPZ(&file, []datasets.Array{x}), os.WriteFile("rows.npz", file.Bytes(), 0o600)); err != nil {
 		t.Fatal(err)
 	}
@@ -29,7 +34,7 @@ func parseWideRows(t *testing.T, rows, dim int) func(sets ...string) (*experimen
 }
 
 func TestManyWideRowsGetTheCorrectionUnlessAKeyAsksForChains(t *testing.T) {
-	parse := parseWideRows(t, 18_000, 33)
+	parse := parseWideRows(t, 18_000, 33, 0)
 	for set, want := range map[string]experiment.RecipeName{
 		"seed=1": Correction, "train.steps=50": Correction, "model.hidden=[32,32]": Correction, "optimizer.kind=adam": Correction, "train.split=2": Correction,
 		"loss.contrast_weight=0.1": Correction, "loss.data_noise=0.1": Dense, "model.blend=false": Correction,
@@ -50,7 +55,7 @@ func TestManyWideRowsGetTheCorrectionUnlessAKeyAsksForChains(t *testing.T) {
 }
 
 func TestAWarmStartKeepsTheShapeOfItsNetwork(t *testing.T) {
-	parse := parseWideRows(t, 18_000, 33)
+	parse := parseWideRows(t, 18_000, 33, 0)
 	from := func(c *experiment.Config, was models.Config) *experiment.Config {
 		return WithStart(Revise(c, func(in *experiment.Inputs) { in.Start.Network = &was }), was.Base, c.Inputs().Start.Scaling)
 	}
@@ -75,5 +80,11 @@ func TestAWarmStartKeepsTheShapeOfItsNetwork(t *testing.T) {
 	usual := models.Config{Kind: "time_mlp"}.WithDefaults()
 	if c := from(flow, usual); flow.Loss.TSampler != "lognormal" || value(flow.Model.MLPRatio) == value(usual.MLPRatio) || value(c.Model.MLPRatio) != value(usual.MLPRatio) {
 		t.Errorf("a wide flow has %s times and the ratio %g, and %g from a usual one", flow.Loss.TSampler, value(flow.Model.MLPRatio), value(c.Model.MLPRatio))
+	}
+}
+
+func TestGrossOutliersKeepTheBlend(t *testing.T) {
+	if c, err := parseWideRows(t, 18_000, 33, 60)(); err != nil || c.Recipe().Name != Dense {
+		t.Errorf("want the recipe of dense networks: %v", err)
 	}
 }

@@ -49,6 +49,12 @@ func (r Rows) AreFew() bool {
 	return r.Effective <= max(fewRows, rowsPerDim*r.Dim)
 }
 
+// HaveFarRows reports whether some lie several times as far from the centre as most, as gross outliers do.
+func (r Rows) HaveFarRows() bool {
+	const farFactor = 3.5
+	return r.radius > farFactor*math.Sqrt(float64(r.Dim))
+}
+
 // measureRows measures the rows of the data section, without the keys that follow from it, or those of a program. It centres them if it gets
 // the subspace of a potential.
 func (m measurer) measureRows(ofPotential *domain.Domain) Rows {
