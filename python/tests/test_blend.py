@@ -67,7 +67,7 @@ def test_a_correction_is_normalised_and_exported(tmp_path):
     first = {name: random.normal(0, scale, shape).astype("float32") for name, (scale, shape) in layout.items()}
     x = random.uniform(-1, 1, (1500, 2)).astype("float32")
     run = kelvin.train(
-        x, (network, first), loss="logistic_cd", steps=600, progress=False, backend={"kind": "go"}, evaluate={"figures": False}
+        x, (network, first), loss={"kind": "logistic_cd"}, steps=600, progress=False, backend={"kind": "go"}, evaluate={"figures": False}
     )
     assert run.evaluation["blend"]["beta"] > 0 and run.evaluation["gain"] > 0
     side, cell = np.linspace(-3, 3, 241, retstep=True)
