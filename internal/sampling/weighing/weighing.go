@@ -1,5 +1,6 @@
 // Package weighing samples a blend p ∝ exp(−βE)·q^(1−β), or a correction exp(−βE)·q, and measures its Z, by importance sampling.
-// Programs on the device draw and weigh; the host keeps a priority sample of what they return. A ladder would evaluate every component of q in every step.
+// Programs on the device draw and weigh; the host keeps a priority sample of what they return. A ladder would evaluate every component
+// of q in every step.
 //
 //	states, found, err := weighing.Sample(ctx, b, blend, n, stream, nil)
 //	more, _, err := weighing.Sample(ctx, b, blend, 1, other, found) // measures nothing again
