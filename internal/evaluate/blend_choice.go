@@ -258,11 +258,11 @@ func (e Evaluator) missesFarMass(ctx context.Context, b *backend.Backend, w mode
 	}
 	dim, weights := e.Data.Dim, s.weigh(blending.Beta)
 	var states []float32
-	for _, i := range importance.Systematic(weights.Shares, resampled, 0.5) {
-		states = append(states, s.x[i*dim:][:dim]...)
-	}
-	if model.IsCorrection(e.Model) { // Later draws may lack what these have found, and no ladder could take over. So it counts, found or not.
-		states = nil
+	// Later draws of a correction may lack what these have found, and no ladder could take over. So its far mass counts, found or not.
+	if !model.IsCorrection(e.Model) {
+		for _, i := range importance.Systematic(weights.Shares, resampled, 0.5) {
+			states = append(states, s.x[i*dim:][:dim]...)
+		}
 	}
 	missed, err := e.findMissedMass(ctx, b, model.BlendSpec(e.Model, e.Spec(), blending), w.Theta, backend.To64(states), weights.LogZ, 1)
 	return missed != nil, err

@@ -118,8 +118,9 @@ func (ws warmStart) describeChanges() string {
 // OnBaseOfWarmStart returns the experiment with the default base of train.params, for a cluster, which stores it before its replicas build
 // the model. If the rows cannot be read here, these choose train.warm_base, within the same kind of base.
 func OnBaseOfWarmStart(cfg *experiment.Config) *experiment.Config {
-	cfg = onNetworkOf(earlierWeights(cfg, ""), cfg)
-	warm := onBaseOf(earlierWeights(cfg, "").constants, cfg)
+	earlier := earlierWeights(cfg, "")
+	cfg = onNetworkOf(earlier, cfg)
+	warm := onBaseOf(earlier.constants, cfg)
 	if warm.Train.WarmBase != autoBase {
 		return warm
 	}
@@ -129,7 +130,7 @@ func OnBaseOfWarmStart(cfg *experiment.Config) *experiment.Config {
 	}
 	chosen := cfg.Clone()
 	chosen.Train.WarmBase = m.Config.Train.WarmBase
-	return onBaseOf(earlierWeights(cfg, "").constants, chosen)
+	return onBaseOf(earlier.constants, chosen)
 }
 
 // onBaseOf returns the experiment with the default base and scaling of stored constants, which may be nil.
