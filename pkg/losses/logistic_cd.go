@@ -4,6 +4,8 @@ import (
 	"math"
 
 	. "github.com/gomlx/gomlx/core/graph"
+
+	"github.com/kelvin-ebm/kelvin/internal/compute/derivatives"
 )
 
 // logisticCD trains the correction f in E = f − log q. Neither of its parts needs the density of q, and both have no gradient at the true f.
@@ -28,17 +30,11 @@ func (l logisticCD) Build(m Model, in Batch) Result {
 	rows, draws, chains := in.X.Shape().Dim(0), in.BaseDraws.Shape().Dim(0), in.Negatives.Shape().Dim(0)
 	f := m.Correction(Concatenate([]*Node{in.X, in.BaseDraws, StopGradient(in.Negatives)}, 0))
 	atRows, atDraws, atEnds := Slice(f, AxisRange(0, rows)), Slice(f, AxisRange(rows, rows+draws)), Slice(f, AxisRange(rows+draws))
-	ofRows := ReduceAllMean(softplus(AddScalar(atRows, math.Log(drawsPerRow))))
-	ofDraws := ReduceAllMean(softplus(Neg(AddScalar(atDraws, math.Log(drawsPerRow)))))
+	ofRows := ReduceAllMean(derivatives.Log1pExp(AddScalar(atRows, math.Log(drawsPerRow))))
+	ofDraws := ReduceAllMean(derivatives.Log1pExp(Neg(AddScalar(atDraws, math.Log(drawsPerRow)))))
 	logistic := Add(ofRows, MulScalar(ofDraws, drawsPerRow))
 	contrast := ReduceAllMean(Sub(Slice(atRows, AxisRange(0, chains)), atEnds))
 	return Result{Add(logistic, MulScalar(contrast, l.contrastWeight)), []Part{{"logistic", logistic}, {"contrast", contrast}}}
-}
-
-// softplus builds log(1 + eˣ). Its slope is ½ at 0 too.
-func softplus(x *Node) *Node {
-	top := StopGradient(MaxScalar(x, 0))
-	return Add(top, Log(Add(Exp(Neg(top)), Exp(Sub(x, top)))))
 }
 
 func (c Config) makeLogisticCD() (Loss, error) { return logisticCD{*c.ContrastWeight}, nil }

@@ -55,7 +55,7 @@ var functions = map[string]function{
 	}},
 	"sigmoid":  {func(v float64) float64 { return 1 / (1 + math.Exp(-v)) }, sigmoid},
 	"silu":     {func(v float64) float64 { return v / (1 + math.Exp(-v)) }, silu},
-	"softplus": {func(v float64) float64 { return max(v, 0) + math.Log1p(math.Exp(-math.Abs(v))) }, softplus},
+	"softplus": {func(v float64) float64 { return max(v, 0) + math.Log1p(math.Exp(-math.Abs(v))) }, derivatives.Log1pExp},
 	"relu":     {func(v float64) float64 { return max(v, 0) }, func(x *Node) *Node { return Where(LessOrEqual(x, ZerosLike(x)), ZerosLike(x), x) }}, // NaN stays
 	"sign":     {func(v float64) float64 { return truth(v > 0) - truth(v < 0) }, step(Sign)},
 	"floor":    {math.Floor, step(Floor)},
@@ -159,12 +159,6 @@ func atanh(x *Node) *Node {
 func sqrt(x *Node) *Node {
 	zero := Equal(x, ZerosLike(x))
 	return Where(zero, ZerosLike(x), Sqrt(Where(zero, OnesLike(x), x)))
-}
-
-// softplus is log(1 + exp(x)) without overflow. One test selects both branches, so that the derivatives agree at 0.
-func softplus(x *Node) *Node {
-	up := above(x)
-	return Add(Where(up, x, ZerosLike(x)), Log1P(Exp(Where(up, Neg(x), x))))
 }
 
 // roundToEven rounds halves to the even neighbour.
