@@ -2,12 +2,14 @@ package evaluate
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"math"
 
 	"github.com/kelvin-ebm/kelvin/internal/engine"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
+	"github.com/kelvin-ebm/kelvin/pkg/backend"
 	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
@@ -41,7 +43,35 @@ func doubtAnnealing(found *weighing.Findings) string {
 // checkBlend returns the likelihood of the evaluator's test rows under the best blend of the learner's network, as values of a record; nil
 // if no draw lies within the bounds. All checks have the same draws, so their differences are far more precise than log Z, and no ladder
 // is needed. The gains over the mixture are winsorised as they are for β: one row beyond the wall would otherwise favour the first weights.
-func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, error) {
+func (m *Monitor) checkBlend(ctx context.Context, e Evaluator, b *backend.Backend, l engine.Learner) ([]runlog.Value, error) {
+	network, mixture, err := e.readBothEnergies(l, e.Test, blendDraws)
+	if err != nil {
+		return nil, err
+	}
+	meanV, stdErrOfV := averageV(network, mixture)
+	var blend *Blend
+	if model.IsCorrection(e.Model) {
+		blend, err = m.annealForCheck(ctx, e, b, l, meanV)
+	} else {
+		blend, err = m.weighForCheck(e, l, meanV)
+	}
+	if err != nil || blend == nil {
+		return nil, err
+	}
+	ofMixture, _ := network.with(mixture).mean()
+	gain, stdErr := -float64(blend.Beta*meanV)-blend.stateLogZ, blend.Beta*stdErrOfV // log p − log q = −βV − log Z
+	values := append(e.nllValues(ofMixture-gain, blend.Doubt != ""), runlog.Value{Key: logZKey, Number: blend.stateLogZ})
+	if !math.IsNaN(stdErr) {
+		values = append(values, runlog.Value{Key: GainKey, Number: beyondRounding(gain, stdErr)}, runlog.Value{Key: GainStdErrKey, Number: stdErr})
+	}
+	if model.IsCorrection(e.Model) { // Annealing amplifies any change of the weights, so its errors do not cancel between checks.
+		values = append(values, runlog.Value{Key: logZStdErrKey, Number: blend.logZError})
+	}
+	return values, nil
+}
+
+// weighForCheck returns the likeliest blend of rows with a mean of V, without factors; nil if no draw lies within the bounds.
+func (m *Monitor) weighForCheck(e Evaluator, l engine.Learner, meanV float64) (*Blend, error) {
 	if m.blendDraws == nil {
 		m.blendDraws = model.DrawMixtureOfBlend(e.Model, blendDraws, 0)
 	}
@@ -49,22 +79,5 @@ func (m *Monitor) checkBlend(e Evaluator, l engine.Learner) ([]runlog.Value, err
 	if err != nil || len(sample.v) == 0 {
 		return nil, err
 	}
-	network, mixture, err := e.readBothEnergies(l, e.Test, blendDraws)
-	if err != nil {
-		return nil, err
-	}
-	meanV, stdErrOfV := averageV(network, mixture)
-	blend := sample.describe(float64(sample.fitBeta(meanV, betaSteps)) / betaSteps)
-	ofMixture, _ := network.with(mixture).mean()
-	return e.describeCheck(blend, ofMixture, meanV, stdErrOfV), nil
-}
-
-// describeCheck returns the values of a record for a blend, from the NLL of the rows under the mixture and their mean of V.
-func (e Evaluator) describeCheck(blend *Blend, ofMixture, meanV, stdErrOfV float64) []runlog.Value {
-	gain, stdErr := -float64(blend.Beta*meanV)-blend.stateLogZ, blend.Beta*stdErrOfV // log p − log q = −βV − log Z
-	values := append(e.nllValues(ofMixture-gain, blend.Doubt != ""), runlog.Value{Key: logZKey, Number: blend.stateLogZ})
-	if !math.IsNaN(stdErr) {
-		values = append(values, runlog.Value{Key: GainKey, Number: beyondRounding(gain, stdErr)}, runlog.Value{Key: GainStdErrKey, Number: stdErr})
-	}
-	return values
+	return sample.describe(float64(sample.fitBeta(meanV, betaSteps)) / betaSteps), nil
 }

@@ -136,7 +136,7 @@ func TestAnOutlierDoesNotDecideBeta(t *testing.T) {
 func TestAnOutlierDoesNotDecideTheGainOfACheck(t *testing.T) {
 	measureGain := func(change func(*datasets.Dataset)) float64 {
 		_, _, e, l := chooseForWaves(t, waves{pairs: 2}, change)
-		values, err := new(Monitor).checkBlend(e.onValidationRows(), l)
+		values, err := new(Monitor).checkBlend(t.Context(), e.onValidationRows(), nil, l)
 		gain, found := runlog.Record{Values: values}.Number(GainKey)
 		if err != nil || !found {
 			t.Fatalf("%v, %v", values, err)

@@ -10,7 +10,6 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
-	"github.com/kelvin-ebm/kelvin/pkg/runlog"
 )
 
 // This file measures the network that corrects a large mixture, in the checks of a training and for the choice of its blend. It may lead by
@@ -23,13 +22,9 @@ const (
 	correctionStream = 57
 )
 
-// checkCorrection is [Monitor.checkBlend] for a correction. All checks have the same random numbers.
-func (m *Monitor) checkCorrection(ctx context.Context, e Evaluator, b *backend.Backend, l engine.Learner) ([]runlog.Value, error) {
+// annealForCheck is [Monitor.weighForCheck] for a correction.
+func (m *Monitor) annealForCheck(ctx context.Context, e Evaluator, b *backend.Backend, l engine.Learner, meanV float64) (*Blend, error) {
 	w, err := model.SnapshotOf(l)
-	if err != nil {
-		return nil, err
-	}
-	network, mixture, err := e.readBothEnergies(l, e.Test, blendDraws)
 	if err != nil {
 		return nil, err
 	}
@@ -37,14 +32,8 @@ func (m *Monitor) checkCorrection(ctx context.Context, e Evaluator, b *backend.B
 		m.path = model.NewCorrectionPath(ctx, b, e.Model)
 	}
 	m.path.Use(w.Theta, rng.New(e.Config.Seed, rng.Evaluate, correctionStream, 0))
-	meanV, stdErrOfV := averageV(network, mixture)
 	fit, err := m.path.FitBeta(ctx, meanV, e.planCheck())
-	if err != nil {
-		return nil, err
-	}
-	ofMixture, _ := network.with(mixture).mean()
-	values := e.describeCheck(&Blend{Beta: fit.Beta, stateLogZ: fit.LogZ}, ofMixture, meanV, stdErrOfV)
-	return append(values, runlog.Value{Key: logZStdErrKey, Number: fit.LogZError}), nil
+	return &Blend{Beta: fit.Beta, stateLogZ: fit.LogZ, logZError: fit.LogZError}, err
 }
 
 // planCheck returns the search of a check, which takes about a tenth of the time since the last one. Too few moves would flatter sharp weights.

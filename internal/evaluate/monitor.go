@@ -29,8 +29,8 @@ import (
 type Monitor struct {
 	sampler    *engine.Sampler
 	draws      *mixtureDraws
-	blendDraws *model.BlendDraws // see [Monitor.checkBlend]
-	path       *weighing.Path    // see [Monitor.checkCorrection]
+	blendDraws *model.BlendDraws // see [Monitor.weighForCheck]
+	path       *weighing.Path    // see [Monitor.annealForCheck]
 	solver     *contexts.Solver  // of a conditional model
 	ranking    *contexts.Ranking
 	loss       *engine.FixedLoss // of a field
@@ -132,10 +132,7 @@ func (m *Monitor) likelihood(ctx context.Context, e Evaluator, b *backend.Backen
 		return nil, err
 	}
 	if model.HasStudentBase(e.Model) && model.WhyNoBlend(e.Model) == "" { // The key is not asked, since it changes no weight.
-		if model.IsCorrection(e.Model) {
-			return m.checkCorrection(ctx, e, b, l)
-		}
-		if values, err := m.checkBlend(e, l); values != nil || err != nil {
+		if values, err := m.checkBlend(ctx, e, b, l); values != nil || err != nil {
 			return values, err
 		}
 	}
