@@ -41,6 +41,11 @@ func (e Evaluator) compareClusters(ev *Evaluation) {
 	ev.SamplesVerdict = ev.Verdict
 }
 
+// HasWrongShares reports whether an evaluation has found other shares of clusters among the samples than among the rows.
+func HasWrongShares(ev *Evaluation) bool {
+	return ev.ClusterTV != nil && ev.Status == tempering.StatusMissesKnown
+}
+
 // assignClusters finds at most k clusters of some training rows, and returns that of each of these rows, and of each of some states [n·dim].
 func (e Evaluator) assignClusters(k int, states []float32) (ofRows, ofStates []int) {
 	const maxRows, clusterStream = 20_000, 58
@@ -109,7 +114,7 @@ func compareShares(ofRows, ofSamples []int, ess float64) (tv, noise float64) {
 
 // describeClusterShares returns the advice for a blend whose clusters have other shares than in the rows; else the zero value.
 func (e Evaluator) describeClusterShares(ev *Evaluation) (none advice.Finding) {
-	if ev.ClusterTV == nil || ev.Status != tempering.StatusMissesKnown {
+	if !HasWrongShares(ev) {
 		return none
 	}
 	f := advice.Warnf(codeClusterShares, "the shares of %d clusters differ between samples and rows by a total variation of %.2f", sharedClusters, *ev.ClusterTV)

@@ -201,6 +201,9 @@ func (m *Model) samplesOf(states *model.Samples) *Samples {
 		s.Mixes, s.Verdict, s.Status, s.Advice = round.Mixes(), messagef("%s", round.Verdict()), round.Status(), round.Judge().Findings
 	} else if model.IsDirect(states) {
 		s.Mixes, s.Verdict, s.Status = true, messagef("%s", model.DescribeDirect(states)), tempering.StatusMixes
+		if ev := m.evaluation; ev != nil && evaluate.HasWrongShares(ev) { // They are the model's, so any draws have them.
+			s.Mixes, s.Verdict, s.Status = false, messagef("%s", ev.SamplesVerdict), ev.SamplesStatus
+		}
 	}
 	return s
 }
