@@ -9,6 +9,7 @@ import (
 	"github.com/gomlx/compute/shapes"
 	. "github.com/gomlx/gomlx/core/graph"
 	"github.com/gomlx/gomlx/core/tensors"
+	"gonum.org/v1/gonum/floats"
 
 	"github.com/kelvin-ebm/kelvin/internal/compute"
 	"github.com/kelvin-ebm/kelvin/internal/compute/dense"
@@ -31,6 +32,7 @@ type Drawer struct {
 	means      []float32 // [K·rank]
 	factors    []float32 // each L, [K·rank·rank], or its diagonal, [K·rank]
 	input      func() *fixed.Array
+	tour       func() []int // see [findTour]
 	drawSpread func(stream *rng.Stream, k int) float64
 }
 
@@ -63,7 +65,27 @@ func newDrawer(shares, means []float64, factors [][]float64, drawSpread func(*rn
 	d.input = sync.OnceValue(func() *fixed.Array {
 		return fixed.New(shapes.Make(dtypes.Float32, len(shares), len(factors[0])), func() any { return d.factors })
 	})
+	d.tour = sync.OnceValue(func() []int { return findTour(means, len(shares)) })
 	return d
+}
+
+// findTour returns an order of n points [n·rank] in which the nearest remaining one follows each.
+func findTour(points []float64, n int) []int {
+	rank, tour := len(points)/n, make([]int, n)
+	for i := range tour {
+		tour[i] = i
+	}
+	for i := 1; i < n; i++ {
+		last, distances := points[tour[i-1]*rank:][:rank], make([]float64, n-i)
+		for j, k := range tour[i:] {
+			for c, v := range points[k*rank:][:rank] {
+				distances[j] += float64((v - last[c]) * (v - last[c]))
+			}
+		}
+		next := i + floats.MinIdx(distances)
+		tour[i], tour[next] = tour[next], tour[i]
+	}
+	return tour
 }
 
 // drawSpread draws s of component k, which is √(ν/χ²).
@@ -95,10 +117,15 @@ func (d *Drawer) Components() int { return len(d.shares) }
 func (d *Drawer) Rank() int { return len(d.means) / len(d.shares) }
 
 // Choose returns the component of each of some groups, [groups], and the spreads of their draws, [groups·GroupSize]. The components are
-// allotted systematically, by a uniform draw u in [0, 1).
+// allotted systematically, by a uniform draw u in [0, 1). Neighbours follow each other, so that their roundings cancel in the share of a region.
 func (d *Drawer) Choose(stream *rng.Stream, groups int, u float64) (components []int32, spreads []float32) {
+	tour, shares := d.tour(), make([]float64, len(d.shares))
+	for i, k := range tour {
+		shares[i] = d.shares[k]
+	}
 	spreads = make([]float32, 0, groups*GroupSize)
-	for _, k := range importance.Systematic(d.shares, groups, u) {
+	for _, i := range importance.Systematic(shares, groups, u) {
+		k := tour[i]
 		components = append(components, int32(k))
 		for range GroupSize {
 			spreads = append(spreads, float32(d.drawSpread(stream, k)))
