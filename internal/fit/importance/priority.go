@@ -79,10 +79,16 @@ func (s *PrioritySample[T]) shares() []float64 {
 	return Normalise(logWeights).Shares
 }
 
-// Resample returns the n items, by systematic resampling with a uniform draw u in [0, 1). It needs at least one item.
-func (s *PrioritySample[T]) Resample(u float64) (items []T) {
+// Sort orders the items that are kept, so that [PrioritySample.Resample] gives each run of them its share, up to one item.
+func (s *PrioritySample[T]) Sort(compare func(a, b T) int) {
 	s.prune()
-	for _, i := range Systematic(s.shares(), s.n, u) {
+	slices.SortStableFunc(s.best, func(a, b prioritised[T]) int { return compare(a.item, b.item) })
+}
+
+// Resample returns n items, by systematic resampling with a uniform draw u in [0, 1). It needs at least one item.
+func (s *PrioritySample[T]) Resample(n int, u float64) (items []T) {
+	s.prune()
+	for _, i := range Systematic(s.shares(), n, u) {
 		items = append(items, s.best[i].item)
 	}
 	return items

@@ -1,6 +1,7 @@
 package weighing
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -20,17 +21,18 @@ const (
 	maxDrawsPerSample = 2000
 	// The annealed draws for each sample make at most so many moves in all, or more if these move fewer numbers. Their copies then part.
 	movesPerSample, numbersPerSample = 96, 96 * 128
-	// The moves of a correction evaluate no mixture, so it affords an ESS of about the number of samples.
-	drawsOfCorrection = 5
+	// The moves of a correction evaluate no mixture, so it affords an ESS of about the number of samples. Its pool keeps most of
+	// these draws, so that the choice among them adds no noise to the shares of the components.
+	drawsOfCorrection, keptOfCorrection = 5, 3
 )
 
 // A pool has the draws of one method from which samples are chosen.
 type pool struct {
 	Findings
 	sample          *importance.PrioritySample[[]float32] // of the items of [weighted]
-	size            int                                   // of the sample
+	size            int                                   // the samples that it gives
 	draws, maxDraws int
-	endsAtESS       bool      // of its size, however many samples are then copies
+	isOfCorrection  bool      // annealed; it is full at an ESS of its size, however many samples are then copies
 	logWeights      []float64 // of the draws that have measured Z
 	weights         int       // fewer than the draws if these are thinned
 }
@@ -42,7 +44,7 @@ func (b Blend) newPool(found Findings, n int) *pool {
 	switch {
 	case found.StepSizes == nil:
 	case b.IsCorrection:
-		p.maxDraws, p.endsAtESS = drawsOfCorrection*size, true
+		p.sample, p.maxDraws, p.isOfCorrection = importance.NewPrioritySample[[]float32](keptOfCorrection*size), drawsOfCorrection*size, true
 	default:
 		p.maxDraws = max(movesPerSample, numbersPerSample/b.Start.Dim()) * size / len(found.StepSizes)
 	}
@@ -79,7 +81,7 @@ func (p *pool) isFull() bool {
 	if p.StepSizes != nil && p.sample.ESS() < float64(min(p.size/4, MinESS)) {
 		return p.draws >= patience*p.maxDraws
 	}
-	if p.endsAtESS && p.sample.ESS() >= float64(p.size) {
+	if p.isOfCorrection && p.sample.ESS() >= float64(p.size) {
 		return true
 	}
 	allowed := maxInflation
@@ -97,7 +99,10 @@ func (p *pool) isDegenerate() bool {
 
 // resample returns the items of all samples, in random order.
 func (p *pool) resample(stream *rng.Stream) (samples [][]float32) {
-	chosen := p.sample.Resample(stream.Float64())
+	if p.isOfCorrection {
+		p.sample.Sort(func(a, b []float32) int { return cmp.Compare(a[len(a)-2], b[len(b)-2]) }) // by component, see [annealer]
+	}
+	chosen := p.sample.Resample(p.size, stream.Float64())
 	for _, i := range stream.Perm(p.size) {
 		samples = append(samples, chosen[i])
 	}
