@@ -118,7 +118,7 @@ func (e Evaluator) chooseBlend(ctx context.Context, b *backend.Backend, l engine
 	if model.IsCorrection(e.Model) {
 		path := model.NewCorrectionPath(ctx, b, e.Model)
 		defer path.Close()
-		return e.fitWithoutFarMass(ctx, b, w, e.fitCorrection(path, w.Theta, meanV), maxCorrectionBeta)
+		return e.fitWithoutFarMass(ctx, b, w, e.fitCorrection(path, w, meanV), maxCorrectionBeta)
 	}
 	sample, err := e.drawEnough(ctx, l, meanV)
 	if err != nil {

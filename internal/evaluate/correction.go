@@ -3,9 +3,12 @@ package evaluate
 import (
 	"context"
 	"math"
+	"slices"
 
+	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
+	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/model"
 	"github.com/kelvin-ebm/kelvin/internal/sampling/weighing"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
@@ -43,27 +46,68 @@ func (e Evaluator) planCheck() weighing.Search {
 	return weighing.Search{MaxBeta: maxCorrectionBeta, Draws: draws, Moves: int(min(mostMoves, max(fewestMoves, moves)))}
 }
 
-// fitCorrection returns the [blendFitter] of a correction with the weights theta, for rows with a mean of V. path must stay open for it.
-func (e Evaluator) fitCorrection(path *weighing.Path, theta []float32, meanV float64) blendFitter {
-	// The fewest draws leave ten clusters a total variation of about 0.03. A small network affords more.
-	const fewestDraws, mostDraws, drawnWeights = 7168, 16_384, 1 << 30
-	drawsOfFactors := min(mostDraws, max(fewestDraws, drawnWeights/len(theta)))
-	path.Use(theta, rng.New(e.Config.Seed, rng.Evaluate, correctionStream, 1))
+// fitCorrection returns the [blendFitter] of a correction with some weights, for rows with a mean of V. path must stay open for it.
+//
+// It lowers β until the annealed draws measure the share of each component. The last part of a long training's β adds little to the
+// likelihood, and deepens wells that few draws find: log Z, the factors and the samples would all depend on those few.
+func (e Evaluator) fitCorrection(path *weighing.Path, w model.Snapshot, meanV float64) blendFitter {
+	// With a smaller share of effective draws, the errors of the factors and of 2,000 samples come near maxClusterTV.
+	const minShare, keptBeta = 0.25, 0.88
+	path.Use(w.Theta, rng.New(e.Config.Seed, rng.Evaluate, correctionStream, 1))
 	return func(ctx context.Context, maxBeta float64) (flat.Blending, *blendSample, error) {
-		fit, err := path.FitBeta(ctx, meanV, weighing.Search{MaxBeta: maxBeta, Draws: 512, Moves: 2 * e.planCheck().Moves})
-		if err != nil {
-			return flat.Blending{}, nil, err
+		for {
+			fit, err := path.FitBeta(ctx, meanV, weighing.Search{MaxBeta: maxBeta, Draws: 512, Moves: 2 * e.planCheck().Moves})
+			if err != nil {
+				return flat.Blending{}, nil, err
+			}
+			fit.Beta = math.Floor(fit.Beta*betaSteps) / betaSteps
+			n := e.countDrawsOfFactors(w, fit)
+			if fit.Beta == 0 {
+				return flat.Blending{}, &blendSample{v: make([]float64, n), logBase: make([]float64, n)}, nil // The weights of the mixture itself.
+			}
+			draws, err := path.Draw(ctx, fit, n)
+			if err != nil {
+				return flat.Blending{}, nil, err
+			}
+			if !(predictEffectiveShare(draws.LogWeights, draws.Components) >= minShare) {
+				maxBeta = keptBeta * fit.Beta
+				continue
+			}
+			blending, withFactors := e.keepShares(&blendSample{x: backend.To32(draws.States), logQ: model.MixtureOfBlend(e.Model).LogDensities(draws.States),
+				components: draws.Components, v: make([]float64, len(draws.LogWeights)), logBase: draws.LogWeights}, fit.Beta)
+			return blending, withFactors, nil
 		}
-		fit.Beta = math.Floor(fit.Beta*betaSteps) / betaSteps
-		if fit.Beta == 0 {
-			return flat.Blending{}, &blendSample{v: make([]float64, drawsOfFactors), logBase: make([]float64, drawsOfFactors)}, nil // The weights of the mixture itself.
-		}
-		draws, err := path.Draw(ctx, fit, drawsOfFactors)
-		if err != nil {
-			return flat.Blending{}, nil, err
-		}
-		blending, withFactors := e.keepShares(&blendSample{x: backend.To32(draws.States), logQ: model.MixtureOfBlend(e.Model).LogDensities(draws.States),
-			components: draws.Components, v: make([]float64, len(draws.LogWeights)), logBase: draws.LogWeights}, fit.Beta)
-		return blending, withFactors, nil
 	}
+}
+
+// countDrawsOfFactors returns the annealed draws that measure the factors of a fit. The fewest leave ten clusters a total variation of
+// about 0.03. A small network affords more, and so does a long training.
+func (e Evaluator) countDrawsOfFactors(w model.Snapshot, fit weighing.Fit) int {
+	const fewest, most, drawnWeights, shareOfTraining = 7168, 16_384, 1 << 30, 0.3
+	ofTraining := shareOfTraining * e.trainingGradients(w.Step) / float64(fit.Gradients())
+	return min(most, max(fewest, drawnWeights/len(w.Theta), int(ofTraining)))
+}
+
+// predictEffectiveShare returns the ESS over the number of new draws, once the factors of these draws have given each component its share.
+// So each weight counts relative to the others of its component; with its own included, no weight could look heavy.
+func predictEffectiveShare(logWeights []float64, components []int) float64 {
+	weights, _ := importance.Relative(logWeights)
+	sums, counts := make([]float64, slices.Max(components)+1), make([]float64, slices.Max(components)+1)
+	for i, k := range components {
+		sums[k] += weights[i]
+		counts[k]++
+	}
+	var means []float64
+	for k, count := range counts {
+		if count > 0 {
+			means = append(means, sums[k]/count)
+		}
+	}
+	floor := stats.Median(means) * math.Exp(-maxDeficitOfCorrection)
+	var sum, ofSquares float64
+	for i, k := range components {
+		relative := weights[i] / max(floor, (sums[k]-weights[i])/(counts[k]-1))
+		sum, ofSquares = sum+relative, ofSquares+float64(relative*relative)
+	}
+	return sum * sum / ofSquares / float64(len(weights))
 }

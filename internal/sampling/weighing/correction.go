@@ -36,9 +36,10 @@ func measureWork(logWeights []float64, moves int) float64 {
 	return stat.Mean(variances, nil) * float64(moves)
 }
 
-// countMoves returns the moves of a draw that give the highest ESS for their time, from a result of [measureWork].
+// countMoves returns the moves of a draw from a result of [measureWork]. Lognormal weights have the highest ESS for their time at the
+// variance 1, and lose 2 % of it at 0.8, where real ones have far lighter tails.
 func countMoves(work float64) int {
-	const bestVariance, fewest = 1.2, 8
+	const bestVariance, fewest = 0.8, 8
 	return int(min(mostMoves, max(fewest, work/bestVariance)))
 }
 

@@ -41,8 +41,11 @@ type Fit struct {
 	work            float64 // see [measureWork]
 }
 
-// maxWork is that of about 600 moves. A sharper correction has wells that few draws find, so that log Z is too low by far more than its error.
-const maxWork = 700
+// Gradients returns how many of the network [Path.Draw] needs for one draw.
+func (f Fit) Gradients() int { return leapfrogsOfCorrection * countMoves(f.work) }
+
+// maxWork is that of 500 moves. A sharper correction has wells that few draws find, so that log Z is too low by far more than its error.
+const maxWork = 400
 
 // FitBeta returns the β that makes rows with a mean of E likeliest, among those that annealing can measure. Few moves give too low a log Z, and
 // so too high a β and likelihood.
