@@ -11,6 +11,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/internal/energy/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/model/subset"
+	"github.com/kelvin-ebm/kelvin/pkg/models"
 )
 
 // regularisation returns the terms of train.score_prior and train.search_points; nil without them, or without rows to train on.
@@ -37,7 +38,12 @@ func (m *Model) newTerms(prior float64, searchPoints int, seed uint64) *regulari
 		return nil
 	}
 	wall = wall.Reduce(in, m.Data.Dim)
+	var correction models.Energy
+	if IsCorrection(m) && m.Config.Loss.DrawsBase() && prior == 0 {
+		correction = m.blendedNetwork()
+	}
 	return regularise.New(regularise.Config{
+		Correction:   correction,
 		Coordinates:  in,
 		Bounds:       m.boundsOfCoordinates(),
 		Mixture:      q,

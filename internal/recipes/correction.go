@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/regularise"
 	"github.com/kelvin-ebm/kelvin/internal/experiment"
 	"github.com/kelvin-ebm/kelvin/internal/recipes/measure"
 )
@@ -36,10 +37,9 @@ func (d *draft) classifyCorrection() {
 }
 
 // prefersCorrection reports whether a dense network has many wide rows of which some are held out, and nothing that asks for chains.
-// Within bounds on many columns, few draws of the mixture may lie. Far rows put the wall far away, and no draw or chain would keep the
-// network from falling on the way there.
+// Within bounds on many columns, few draws of the mixture may lie.
 func (d *draft) prefersCorrection() bool {
-	isWide := d.hasManyWideRows() && !d.rows.IsPotential && !d.rows.HaveFarRows()
+	isWide := d.hasManyWideRows() && !d.rows.IsPotential
 	base := cmp.Or(d.Model.Base, d.in.Start.Base)
 	level, _ := experiment.FindLevel(d.Config)
 	isOpen := level > experiment.NoRecipe && !d.own.Loop && !d.own.HasSteps && d.network.TermsOfNegatives == 0 && !d.HasBounds() && d.Optimizer.Kind != "sgd"
@@ -58,11 +58,11 @@ func asksForChains(key string) bool {
 	case "loss":
 		return key != "loss.terms" && key != "loss.contrast_weight"
 	}
-	return slices.Contains([]string{"train.chain_steps", "train.max_scans", "train.score_prior", "train.search_points", "train.whiten",
+	return slices.Contains([]string{"train.chain_steps", "train.max_scans", "train.score_prior", "train.whiten",
 		"optimizer.min_drift_ess", "optimizer.drift_horizon", "optimizer.max_kl"}, key)
 }
 
-// fillCorrection sets the network, the base, the optimizer and the validation.
+// fillCorrection sets the network, the base, the search, the optimizer and the validation.
 func (d *draft) fillCorrection() {
 	m, o := &d.Model, &d.Optimizer
 	if d.choosesShapeOf("mlp") {
@@ -75,6 +75,9 @@ func (d *draft) fillCorrection() {
 	d.fillBase(largeBase)
 	fill(d, "model.blend", &m.Blend, holdsRowsOut(d.Data, d.own.Rows))
 	fill(d, "tempering.reference_scale", &d.Tempering.ReferenceScale, narrowScale)
+	if d.rows.HaveFarRows() { // They put the wall far away, and no draw or chain would keep the network from falling on the way there.
+		fill(d, "train.search_points", &d.Train.SearchPoints, regularise.UsualSearchPoints)
+	}
 	fill(d, "optimizer.kind", &o.Kind, "soap")
 	d.fillBatch(correctionBatch)
 	d.fillBudget(plainBudget)

@@ -37,7 +37,7 @@ func TestManyWideRowsGetTheCorrectionUnlessAKeyAsksForChains(t *testing.T) {
 	parse := parseWideRows(t, 18_000, 33, 0)
 	for set, want := range map[string]experiment.RecipeName{
 		"seed=1": Correction, "train.steps=50": Correction, "model.hidden=[32,32]": Correction, "optimizer.kind=adam": Correction, "train.split=2": Correction,
-		"loss.contrast_weight=0.1": Correction, "loss.data_noise=0.1": Dense, "model.blend=false": Correction,
+		"loss.contrast_weight=0.1": Correction, "loss.data_noise=0.1": Dense, "model.blend=false": Correction, "train.search_points=0": Correction,
 		"loss.kind=parallel_tempering_cd": Dense, "loss.kind=score_matching": Dense, "tempering.rungs=4": Dense, "tempering.split=2": Dense, "sampler.kind=hmc": Dense,
 		"buffer.reinit=0.1": Dense, "model.bounds=-9..9": Dense, "train.score_prior=0.1": Dense, "model.base=student": Dense, "model.base=flat": Dense, "optimizer.kind=sgd": Dense,
 		"data.test_fraction=0.5": Dense, "data.test_fraction=0": Dense,
@@ -83,8 +83,14 @@ func TestAWarmStartKeepsTheShapeOfItsNetwork(t *testing.T) {
 	}
 }
 
-func TestGrossOutliersKeepTheBlend(t *testing.T) {
-	if c, err := parseWideRows(t, 18_000, 33, 60)(); err != nil || c.Recipe().Name != Dense {
-		t.Errorf("want the recipe of dense networks: %v", err)
+func TestOnlyFarRowsGiveACorrectionTheSearch(t *testing.T) {
+	for first, wantsSearch := range map[float64]bool{0: false, 20: true, 600: true} {
+		c, err := parseWideRows(t, 18_000, 33, first)()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c.Recipe().Name != Correction || (c.Train.SearchPoints > 0) != wantsSearch {
+			t.Errorf("with five rows at %g: the recipe %s with %d points of the search", first, c.Recipe().Name, c.Train.SearchPoints)
+		}
 	}
 }

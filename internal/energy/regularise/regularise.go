@@ -39,6 +39,9 @@ type Config struct {
 	Mixture   *models.NormalMixture // fitted to the rows
 	Reference *models.NormalMixture // of the ladder: the mixture with any defensive components
 	Wall      flat.Base             // the base of the energy
+	// Correction is searched in place of the network, unless it is nil. It is f of a model q·exp(−f) whose negatives are draws of q, so
+	// the importance weight of a point is exp(−f), without the Reference. It needs a Prior of 0.
+	Correction models.Energy
 	// Rows returns at most n training rows of equal weight, [n·dim]. It is called once, at the first step.
 	Rows func(n int) []float64
 	// Outliers returns the farthest rows in the coordinates of the Wall, see [farmass.ChooseStart]. A search calls it once.
@@ -80,6 +83,9 @@ func New(c Config) *Terms {
 	}
 	if c.SearchPoints > 0 {
 		t.wallRoot, t.logReferences = newRoot(c.Wall.Factor(t.dim), t.dim), normals.Prepare(c.Reference)
+	}
+	if c.Correction != nil {
+		t.logReferences = func(x []float64) []float64 { return make([]float64, len(x)/t.dim) }
 	}
 	return t
 }

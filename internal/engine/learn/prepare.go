@@ -71,9 +71,17 @@ func (d *Descent) probe(x []float32) (energy, gradient []float32, err error) {
 func (d *Descent) describeProbe(theta programs.Input, x []float32, points int) programs.Program {
 	in := append(programs.Theta(d.Network, theta), programs.Brought("x", x, points, d.Network.Dim()))
 	return programs.New("probe", d.of, in, func(n programs.Nodes) []*Node {
-		energy, gradient := models.EnergyAndGrad(models.At(d.Network.(models.Energy), n.Weights(d.Network)), n["x"])
+		energy, gradient := models.EnergyAndGrad(models.At(d.chooseRegularised(), n.Weights(d.Network)), n["x"])
 		return []*Node{Concatenate([]*Node{energy, Reshape(gradient, gradient.Shape().Size())}, 0)}
 	})
+}
+
+// chooseRegularised returns the energy that the Regularisation is about.
+func (d *Descent) chooseRegularised() models.Energy {
+	if f := d.Regularisation.Correction; f != nil {
+		return f
+	}
+	return d.Network.(models.Energy)
 }
 
 // PrepareAhead compiles the program of [Descent.Prepare] in the background, if it has one.
@@ -100,6 +108,6 @@ func (d *Descent) addRegularisation(n programs.Nodes, gradient *Node) *Node {
 		return gradient
 	}
 	pieces := n.Weights(d.Network)
-	energies := models.At(d.Network.(models.Energy), pieces)(n["extra_points"])
+	energies := models.At(d.chooseRegularised(), pieces)(n["extra_points"])
 	return Add(gradient, d.differentiate(ReduceAllSum(Mul(energies, n["extra_weights"])), pieces))
 }

@@ -49,9 +49,9 @@ func (r Rows) AreFew() bool {
 	return r.Effective <= max(fewRows, rowsPerDim*r.Dim)
 }
 
-// HaveFarRows reports whether some lie several times as far from the centre as most, as gross outliers do.
+// HaveFarRows reports whether some lie over twice as far from the centre as most, as gross outliers do.
 func (r Rows) HaveFarRows() bool {
-	const farFactor = 3.5
+	const farFactor = 2.2
 	return r.radius > farFactor*math.Sqrt(float64(r.Dim))
 }
 
