@@ -4,6 +4,7 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"math"
 	"os"
 	"os/exec"
@@ -153,6 +154,24 @@ optimizer: {lr: 0.001}
 train: {steps: 6, batch: 16, log_every: 1, frames: 0}
 `
 )
+
+// The first shard has only draws of the reference, and so nothing to sweep.
+func TestAPottsModelTrainsWithAShardForEachRung(t *testing.T) {
+	testlength.Heavy(t)
+	t.Parallel()
+	m := withCards(t, 1)
+	var alignment strings.Builder
+	for i := range 64 {
+		fmt.Fprintf(&alignment, ">%d\n%c%c%c\n", i, "ACGU"[i%4], "ACGU"[i/4%4], "ACGU"[i/16])
+	}
+	potts := m.write("potts.yaml", gpuEvaluation+fmt.Sprintf(`data: {path: %q, test_fraction: 0}
+tempering: {rungs: 3, chains: 8, path: linear, placement: rung}
+train: {steps: 2, frames: 0}
+`, m.write("rna.fasta", alignment.String())))
+	if r := m.train(potts); r.Backend != backend.CUDA || !strings.Contains(r.calls, "sweep") {
+		t.Errorf("the backend %s, want sweeps on the card\n%s", r.Backend, r.said)
+	}
+}
 
 func TestReplicasTakeTheirOwnCards(t *testing.T) {
 	testlength.Heavy(t)

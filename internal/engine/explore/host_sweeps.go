@@ -185,6 +185,9 @@ const maxSitesPerProgram = 70
 // sweepOnDevice makes the sweeps on a GPU, where many chains take little longer than one. Each program draws at most maxSitesPerProgram
 // sites. The key and the number of the call stay on the device, so that the host sends nothing between two calls.
 func (c *Chains) sweepOnDevice(scan uint64) error {
+	if c.spec.drawnRows() == c.spec.rows() { // The shard has only the rung of the reference.
+		return nil
+	}
 	sites := c.spec.Space.Sites
 	parts := (sites + maxSitesPerProgram - 1) / maxSitesPerProgram
 	size := (sites + parts - 1) / parts
