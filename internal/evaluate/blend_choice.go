@@ -37,13 +37,14 @@ const (
 
 // blendSample has draws that measure blends by importance sampling.
 type blendSample struct {
-	x          []float32 // [n·dim]
-	logQ       []float64 // [n]
-	components []int     // of q, [n]; nil for other draws
-	v          []float64 // V, [n]; zeros for draws that have been annealed to one β
-	logBase    []float64 // log q minus the normalised log density of the draws, [n]
-	stdErr     float64   // of that normalisation
-	doubt      string    // why it is not reliable; "" if it is
+	x           []float32 // [n·dim]
+	logQ        []float64 // [n]
+	components  []int     // of q, [n]; nil for other draws
+	v           []float64 // V, [n]; zeros for draws that have been annealed to one β
+	logBase     []float64 // log q minus the normalised log density of the draws, [n]
+	logAllotted []float64 // see [weighing.Draws]; nil for other draws
+	stdErr      float64   // of that normalisation
+	doubt       string    // why it is not reliable; "" if it is
 }
 
 func (s *blendSample) add(more *blendSample) {

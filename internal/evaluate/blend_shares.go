@@ -69,7 +69,11 @@ func (s *blendSample) estimateExcess(beta, power, deficit float64) (excess map[i
 	}
 	logWeights := make([][]float64, slices.Max(s.components)+1)
 	for i, k := range s.components {
-		logWeights[k] = append(logWeights[k], s.logBase[i]-float64(beta*s.v[i]))
+		logWeight := s.logBase[i] - float64(beta*s.v[i])
+		if s.logAllotted != nil {
+			logWeight -= s.logAllotted[k]
+		}
+		logWeights[k] = append(logWeights[k], logWeight)
 	}
 	var measured []int
 	var logZ, counts, halfGaps []float64

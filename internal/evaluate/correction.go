@@ -74,7 +74,7 @@ func (e Evaluator) fitCorrection(path *weighing.Path, w model.Snapshot, meanV fl
 				continue
 			}
 			blending, withFactors := e.keepShares(&blendSample{x: backend.To32(draws.States), logQ: model.MixtureOfBlend(e.Model).LogDensities(draws.States),
-				components: draws.Components, v: make([]float64, len(draws.LogWeights)), logBase: draws.LogWeights}, fit.Beta)
+				components: draws.Components, v: make([]float64, len(draws.LogWeights)), logBase: draws.LogWeights, logAllotted: draws.LogAllotted}, fit.Beta)
 			return blending, withFactors, nil
 		}
 	}

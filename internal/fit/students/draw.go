@@ -116,22 +116,49 @@ func (d *Drawer) Components() int { return len(d.shares) }
 // Rank returns the number of coordinates.
 func (d *Drawer) Rank() int { return len(d.means) / len(d.shares) }
 
-// Choose returns the component of each of some groups, [groups], and the spreads of their draws, [groups·GroupSize]. The components are
-// allotted systematically, by a uniform draw u in [0, 1). Neighbours follow each other, so that their roundings cancel in the share of a region.
-func (d *Drawer) Choose(stream *rng.Stream, groups int, u float64) (components []int32, spreads []float32) {
+// Choose returns the component of each of some groups, [groups]. They are allotted systematically, by a uniform draw u in [0, 1).
+// Neighbours follow each other, so that their roundings cancel in the share of a region.
+func (d *Drawer) Choose(groups int, u float64) (components []int32) {
 	tour, shares := d.tour(), make([]float64, len(d.shares))
 	for i, k := range tour {
 		shares[i] = d.shares[k]
 	}
-	spreads = make([]float32, 0, groups*GroupSize)
 	for _, i := range importance.Systematic(shares, groups, u) {
-		k := tour[i]
-		components = append(components, int32(k))
-		for range GroupSize {
-			spreads = append(spreads, float32(d.drawSpread(stream, k)))
+		components = append(components, int32(tour[i]))
+	}
+	return components
+}
+
+// Cover is [Drawer.Choose] for groups that must measure every component: each gets one before any gets a second, unless its share is
+// negligible. The draws of a component then need a log weight, [K], which is 0 if it has exactly its share of the groups.
+func (d *Drawer) Cover(groups int) (components []int32, logWeights []float64) {
+	const negligible = 1e-5
+	counts, loads := make([]float64, len(d.shares)), slices.Clone(d.shares)
+	for k, share := range d.shares {
+		if share > negligible {
+			loads[k]++ // beyond any share
 		}
 	}
-	return components, spreads
+	for range groups {
+		k := floats.MaxIdx(loads)
+		components, counts[k] = append(components, int32(k)), counts[k]+1
+		loads[k] = d.shares[k] / (counts[k] + 0.5)
+	}
+	for k, share := range d.shares {
+		logWeights = append(logWeights, math.Log(share*float64(groups)/max(1, counts[k])))
+	}
+	return components, logWeights
+}
+
+// DrawSpreads returns those of the draws of groups with these components, [groups·GroupSize].
+func (d *Drawer) DrawSpreads(stream *rng.Stream, components []int32) []float32 {
+	spreads := make([]float32, 0, len(components)*GroupSize)
+	for _, k := range components {
+		for range GroupSize {
+			spreads = append(spreads, float32(d.drawSpread(stream, int(k))))
+		}
+	}
+	return spreads
 }
 
 // Colour builds the coordinates of draws, [n, rank], from their s·z, [n, rank], and the components of their equal groups, [groups, 1].

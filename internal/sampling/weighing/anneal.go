@@ -124,8 +124,13 @@ func (w *weigher) measureInStages(ctx context.Context, p *pool, expected int) (h
 
 // draw anneals some draws, with a move for each step size. A pilot adapts and writes these instead, so its weights are not exact.
 func (a *annealer) draw(ctx context.Context, stepSizes []float32, isPilot bool) (*weighted, error) {
+	return a.drawFrom(ctx, a.chooseComponents(a.ofStart, a.together), stepSizes, isPilot)
+}
+
+// drawFrom is [annealer.draw] for groups with these components.
+func (a *annealer) drawFrom(ctx context.Context, components []int32, stepSizes []float32, isPilot bool) (*weighted, error) {
 	at := func(move int) float32 { return a.lastT * float32(spaceMove(move, len(stepSizes))) }
-	components, spreads := a.chooseComponents(a.ofStart, a.together)
+	spreads := a.ofStart.DrawSpreads(a.stream, components)
 	b, err := a.beginBatch(components, spreads, nil, at(0))
 	if err != nil {
 		return nil, err

@@ -95,7 +95,8 @@ func (w *weigher) draw(ctx context.Context, method Method) (*weighted, error) {
 	if method.Thinned {
 		name = "draw, thin and weigh"
 	}
-	components, spreads := w.chooseComponents(w.drawer(), w.rows)
+	components := w.chooseComponents(w.drawer(), w.rows)
+	spreads := w.drawer().DrawSpreads(w.stream, components)
 	in := append(w.bringGroups(components), bringSpreads(spreads), w.drawKey())
 	program := programs.New(name, w.source, in, func(n programs.Nodes) []*Node { return []*Node{w.buildDraws(n, method.Thinned)} })
 	table, err := w.device.ForChains(program).Read(program)
@@ -121,9 +122,9 @@ func (w *weigher) addOwnFactors(draws *weighted, components []int32) {
 
 // chooseComponents is [students.Drawer.Choose] for some rows. From call to call the golden ratio shifts the allotment, so that each
 // component soon has its share of all groups.
-func (w *weigher) chooseComponents(d *students.Drawer, rows int) (components []int32, spreads []float32) {
+func (w *weigher) chooseComponents(d *students.Drawer, rows int) []int32 {
 	_, w.allotment = math.Modf(w.allotment + math.Phi)
-	return d.Choose(w.stream, rows/students.GroupSize, w.allotment)
+	return d.Choose(rows/students.GroupSize, w.allotment)
 }
 
 // bringGroups returns the inputs with these components, and with the weights of the network.

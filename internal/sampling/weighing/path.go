@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
+	"github.com/kelvin-ebm/kelvin/internal/fit/students"
 	"github.com/kelvin-ebm/kelvin/internal/support/rng"
 	"github.com/kelvin-ebm/kelvin/pkg/backend"
 )
@@ -55,8 +56,8 @@ func (p *Path) FitBeta(ctx context.Context, meanEnergy float64, s Search) (best 
 	at := func(move int) float32 { return float32(s.MaxBeta * spaceMove(move, s.Moves)) }
 	var batches []*batch
 	for range max(1, s.Draws/a.together) {
-		components, spreads := a.chooseComponents(a.ofStart, a.together)
-		b, err := a.beginBatch(components, spreads, nil, at(0))
+		components := a.chooseComponents(a.ofStart, a.together)
+		b, err := a.beginBatch(components, a.ofStart.DrawSpreads(a.stream, components), nil, at(0))
 		if err != nil {
 			return Fit{}, err
 		}
@@ -110,21 +111,31 @@ type Draws struct {
 	States     []float64 // [n·dim], as float32 holds them
 	Components []int     // from which they come, [n]
 	LogWeights []float64 // [n]; −Inf beyond a bound
+	// LogAllotted is the part of these that makes up for too many or too few draws of each component, [K].
+	LogAllotted []float64
 }
 
-// Draw anneals about n draws to a fit, in as many moves as make the most of their work. The error may be [ErrNeedsLadder].
+// Draw anneals about n draws to a fit, in as many moves as make the most of their work. Rare components get some too: a correction may
+// favour them by a nat or two, which their factors must undo. The error may be [ErrNeedsLadder].
 func (p *Path) Draw(ctx context.Context, to Fit, n int) (out Draws, err error) {
 	a := p.weigher.annealer
 	a.lastT = float32(to.Beta)
 	stepSizes := make([]float32, countMoves(to.work))
-	for len(out.LogWeights) < n {
-		some, err := a.draw(ctx, stepSizes, out.LogWeights == nil)
+	batches := make([][]int32, (n+a.together-1)/a.together)
+	components, logAllotted := a.ofStart.Cover(len(batches) * a.together / students.GroupSize)
+	for i, k := range components { // Each batch gets some of all sizes, since the first one adapts the steps.
+		batches[i%len(batches)] = append(batches[i%len(batches)], k)
+	}
+	out.LogAllotted = logAllotted
+	for i, ofBatch := range batches {
+		some, err := a.drawFrom(ctx, ofBatch, stepSizes, i == 0)
 		if err != nil {
 			return Draws{}, err
 		}
-		out.States, out.LogWeights = append(out.States, a.embed(some.coordinates)...), append(out.LogWeights, some.logWeights...)
-		for _, item := range some.items {
-			out.Components = append(out.Components, int(item[a.ofStart.Rank()]))
+		out.States = append(out.States, a.embed(some.coordinates)...)
+		for j, logWeight := range some.logWeights {
+			k := int(ofBatch[j/students.GroupSize])
+			out.Components, out.LogWeights = append(out.Components, k), append(out.LogWeights, logWeight+logAllotted[k])
 		}
 	}
 	return out, nil
