@@ -3,6 +3,7 @@
 bsds       bsds/train and bsds/val are those folders of BSDS500/data/images in github.com/BIDS/BSDS500, which make up BSDS300.
 miniboone  miniboone/val.npy and test.npy are from data/miniboone of github.com/vsimkus/variational-gibbs-inference. The first one trains.
 codes      The 40 numbers in which a small autoencoder describes each digit of train-images-idx3-ubyte. They are kept as codes.npy.
+misprints  The rows of digits, in which six numbers of the training rows have lost their decimal point.
 sentences  Principal components of the embeddings of all-MiniLM-L6-v2 for comments of Go's standard library. They are computed once, with
            onnxruntime and huggingface_hub, and kept as sentences.npy.
 
@@ -26,7 +27,7 @@ import torch
 from numpy.random import Generator
 from torch import nn
 
-from benchmarks.learning.shapes import REAL_ROWS, REAL_TEST_ROWS, RealRows, find_file
+from benchmarks.learning.shapes import REAL_ROWS, REAL_TEST_ROWS, RealRows, find_file, read_digits
 from benchmarks.learning.tasks import Task
 
 PATCHES, TEST_PATCHES = 100_000, 10_000
@@ -132,6 +133,12 @@ def read_codes(_: Generator) -> list[np.ndarray]:
     return np.split(np.load(kept), [REAL_ROWS])
 
 
+def read_misprints(rng: Generator) -> list[np.ndarray]:
+    rows, test = read_digits(rng)
+    rows[np.arange(6), 8 * np.arange(6)] *= 100
+    return [rows, test]
+
+
 def keep_principal_components(x: np.ndarray, columns: int, rows: int) -> list[np.ndarray]:
     """So many rows for the training and those for the test, in the largest axes of the former."""
     x = x[: rows + REAL_TEST_ROWS] - x[:rows].mean(0)
@@ -154,6 +161,7 @@ def read_words(rng: Generator) -> list[np.ndarray]:
 TASKS: dict[str, Task] = {
     "bsds": RealRows(read_bsds),
     "codes": RealRows(read_codes),
+    "misprints": RealRows(read_misprints),
     "fashion": RealRows(read_fashion),
     "words": RealRows(read_words),
     "miniboone": RealRows(read_miniboone),
