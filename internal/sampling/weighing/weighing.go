@@ -149,12 +149,16 @@ func SampleInsteadOfLadder(ctx context.Context, b *backend.Backend, blend Blend,
 
 // measure chooses the method and measures Z. The pool for n samples has the draws that have done so.
 func (w *weigher) measure(ctx context.Context, n int) (*pool, error) {
+	const minShare = 0.01 // If fewer of the draws are effective, the test of their tail misses too many heavy ones.
 	plain, isTrusted, err := w.measurePlainly(ctx, n)
-	if isTrusted || err != nil {
+	if err != nil || isTrusted && plain.sample.ESS() >= minShare*float64(plain.draws) {
 		return plain, err
 	}
 	if annealed, err := w.measureAnnealed(ctx, n); annealed != nil || err != nil {
 		return annealed, err
+	}
+	if isTrusted {
+		return plain, nil
 	}
 	return plain, w.measureByBridge(ctx, plain)
 }
