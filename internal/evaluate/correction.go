@@ -43,7 +43,14 @@ func (m *Monitor) annealForCheck(ctx context.Context, e Evaluator, b *backend.Ba
 func (e Evaluator) planCheck() weighing.Search {
 	const share, draws, gradientsPerMove, fewestMoves, mostMoves = 0.1, 256, 2, 128, 1024
 	moves := share * e.trainingGradients(e.Config.Evaluate.Every) / (draws * gradientsPerMove)
-	return weighing.Search{MaxBeta: maxCorrectionBeta, Draws: draws, Moves: int(min(mostMoves, max(fewestMoves, moves)))}
+	return weighing.Search{MaxBeta: maxCorrectionBeta, Draws: draws, Moves: int(min(mostMoves, max(fewestMoves, moves))), MaxGradients: e.limitGradientsOfDraw()}
+}
+
+// limitGradientsOfDraw returns how many an annealed draw of the model may need. A sharper correction has wells that few draws find, so that
+// log Z is too low by far more than its error. After a short training, the last part of β is not worth its time in the evaluation.
+func (e Evaluator) limitGradientsOfDraw() int {
+	const fewest, most, drawsOfTraining = 500, 1000, 6400
+	return min(most, max(fewest, int(e.trainingGradients(e.Steps)/drawsOfTraining)))
 }
 
 // fitCorrection returns the [blendFitter] of a correction with some weights, for rows with a mean of V. path must stay open for it.
@@ -56,7 +63,7 @@ func (e Evaluator) fitCorrection(path *weighing.Path, w model.Snapshot, meanV fl
 	path.Use(w.Theta, rng.New(e.Config.Seed, rng.Evaluate, correctionStream, 1))
 	return func(ctx context.Context, maxBeta float64) (flat.Blending, *blendSample, error) {
 		for {
-			fit, err := path.FitBeta(ctx, meanV, weighing.Search{MaxBeta: maxBeta, Draws: 512, Moves: 2 * e.planCheck().Moves})
+			fit, err := path.FitBeta(ctx, meanV, weighing.Search{MaxBeta: maxBeta, Draws: 512, Moves: 2 * e.planCheck().Moves, MaxGradients: e.limitGradientsOfDraw()})
 			if err != nil {
 				return flat.Blending{}, nil, err
 			}
@@ -83,7 +90,7 @@ func (e Evaluator) fitCorrection(path *weighing.Path, w model.Snapshot, meanV fl
 // countDrawsOfFactors returns the annealed draws that measure the factors of a fit. The fewest leave ten clusters a total variation of
 // about 0.03. A small network affords more, and so does a long training.
 func (e Evaluator) countDrawsOfFactors(w model.Snapshot, fit weighing.Fit) int {
-	const fewest, most, drawnWeights, shareOfTraining = 7168, 16_384, 1 << 30, 0.3
+	const fewest, most, drawnWeights, shareOfTraining = 6144, 16_384, 1 << 30, 0.3
 	ofTraining := shareOfTraining * e.trainingGradients(w.Step) / float64(fit.Gradients())
 	return min(most, max(fewest, drawnWeights/len(w.Theta), int(ofTraining)))
 }

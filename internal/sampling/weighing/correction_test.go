@@ -89,7 +89,7 @@ func TestThePathFindsBetaUnderHeavyTails(t *testing.T) {
 	path := NewPath(t.Context(), openBackend(t, 1), blend)
 	defer path.Close()
 	path.Use(blend.Theta, newStream(0))
-	fit, err := path.FitBeta(t.Context(), meanEnergy(trueBeta), Search{MaxBeta: 1.5, Draws: 2048, Moves: 128})
+	fit, err := path.FitBeta(t.Context(), meanEnergy(trueBeta), Search{MaxBeta: 1.5, Draws: 2048, Moves: 128, MaxGradients: 1000})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,10 +111,10 @@ func TestThePathFindsBetaUnderHeavyTails(t *testing.T) {
 	}
 
 	// Rows at the lowest energy would want any β, but the draws cannot follow.
-	if fit, err = path.FitBeta(t.Context(), 0, Search{MaxBeta: 1e6, Draws: 256, Moves: 64}); err != nil || fit.work > maxWork || fit.Beta > 1e5 {
+	if fit, err = path.FitBeta(t.Context(), 0, Search{MaxBeta: 1e6, Draws: 256, Moves: 64, MaxGradients: 1000}); err != nil || fit.Gradients() > 1000 || fit.Beta > 1e5 {
 		t.Errorf("β = %g with the work %g, want one that annealing can measure: %v", fit.Beta, fit.work, err)
 	}
-	if fit, err = path.FitBeta(t.Context(), 1e3, Search{MaxBeta: 1.5, Draws: 256, Moves: 16}); err != nil || fit.Beta != 0 {
+	if fit, err = path.FitBeta(t.Context(), 1e3, Search{MaxBeta: 1.5, Draws: 256, Moves: 16, MaxGradients: 1000}); err != nil || fit.Beta != 0 {
 		t.Errorf("β = %g for rows that the correction makes less likely, want 0: %v", fit.Beta, err)
 	}
 }

@@ -33,6 +33,7 @@ func (p *Path) Use(theta []float32, stream *rng.Stream) {
 type Search struct {
 	MaxBeta      float64
 	Draws, Moves int
+	MaxGradients int // of its result, see [Fit.Gradients]
 }
 
 // A Fit is a point of a [Path].
@@ -44,9 +45,6 @@ type Fit struct {
 
 // Gradients returns how many of the network [Path.Draw] needs for one draw.
 func (f Fit) Gradients() int { return leapfrogsOfCorrection * countMoves(f.work) }
-
-// maxWork is that of 500 moves. A sharper correction has wells that few draws find, so that log Z is too low by far more than its error.
-const maxWork = 400
 
 // FitBeta returns the β that makes rows with a mean of E likeliest, among those that annealing can measure. Few moves give too low a log Z, and
 // so too high a β and likelihood.
@@ -72,12 +70,12 @@ func (p *Path) FitBeta(ctx context.Context, meanEnergy float64, s Search) (best 
 		}
 		beta, weights := float64(at(move)), importance.Normalise(logWeights)
 		gain := -float64(beta*meanEnergy) - weights.LogZ
-		work := measureWork(logWeights, move+1)
-		if weights.ESS == 0 || work > maxWork || gain < bestGain-pastMaximum*(1+bestGain) {
+		here := Fit{beta, weights.LogZ, weights.LogZError(), measureWork(logWeights, move+1)}
+		if weights.ESS == 0 || here.Gradients() > s.MaxGradients || gain < bestGain-pastMaximum*(1+bestGain) {
 			break
 		}
 		if gain > bestGain {
-			best, bestGain = Fit{beta, weights.LogZ, weights.LogZError(), work}, gain
+			best, bestGain = here, gain
 		}
 		accepted := 0.0
 		for _, b := range batches {
