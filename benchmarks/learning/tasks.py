@@ -184,8 +184,10 @@ class Task(abc.ABC):
                 drawn = mixture.sample(DRAWS)
                 of_mixture = drawn, -judge.evaluate(energy, drawn) - judge.evaluate(mixture.log_prob, drawn)
                 x, log_weights = max((x, log_weights), of_mixture, key=lambda sample: judge.effective_size(sample[1]))
-            if judge.effective_size(log_weights) < judge.MIN_ESS:
-                annealed = anneal() if anneal else judge.anneal(energy, mixture or fit_mixture(rows), rows)
+            if judge.effective_size(log_weights) < judge.MIN_ESS and anneal:  # One heavy draw can put the others too high by half a nat.
+                x, log_weights = anneal()
+            elif judge.effective_size(log_weights) < judge.MIN_ESS:
+                annealed = judge.anneal(energy, mixture or fit_mixture(rows), rows)
                 x, log_weights = max((x, log_weights), annealed, key=lambda sample: judge.log_mean_exp(sample[1]))
             space = judge.FarSpace(rows)
             near, far = (judge.log_mean_exp(log_weights.where(space.contains(x) == is_far, -math.inf)) for is_far in (False, True))
