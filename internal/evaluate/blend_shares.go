@@ -47,9 +47,7 @@ func (e Evaluator) keepShares(s *blendSample, beta float64) (flat.Blending, *ble
 	for k, value := range excess {
 		blending.LogFactors[k] = float32(-value * signal / (signal + float64(countedNoise*noise)) * min(maxFactorPower, 1/power))
 	}
-	if model.IsCorrection(e.Model) {
-		e.rakeFactors(s, blending.LogFactors)
-	}
+	e.rakeFactors(s, blending, power)
 	withFactors := e.applyFactors(s, blending)
 
 	rows := subset.Representative(e.validationRows(), blendDraws, e.Config.Seed)

@@ -6,6 +6,7 @@ import (
 
 	"gonum.org/v1/gonum/floats"
 
+	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/fit/em"
 	"github.com/kelvin-ebm/kelvin/internal/fit/importance"
 	"github.com/kelvin-ebm/kelvin/internal/model"
@@ -16,7 +17,7 @@ import (
 	"github.com/kelvin-ebm/kelvin/pkg/tempering"
 )
 
-// This file compares the shares of k-means clusters in a blend with those among its training rows, to refine the factors of a correction and to
+// This file compares the shares of k-means clusters in a blend with those among its training rows, to refine its factors and to
 // judge the samples. The likelihood cannot: shares that are off by a total variation of 0.1 cost it only 0.03 nats.
 
 const (
@@ -63,9 +64,11 @@ func (e Evaluator) assignClusters(k int, states []float32) (ofRows, ofStates []i
 	return em.FindNearest(rows, centres, dim), em.FindNearest(centred(backend.To64(states)), centres, dim)
 }
 
-// rakeFactors moves the log factors [K] of a correction so that the weighted draws give clusters the shares that they have among the rows.
-// Factors that keep the share of each component leave a third of the error, since a correction also moves mass within a component.
-func (e Evaluator) rakeFactors(s *blendSample, logFactors []float32) {
+// rakeFactors moves the log factors of a blending so that the weighted draws give clusters the shares that they have among the rows. The
+// mixture has a power in it. Factors that keep the share of each component leave a third of the error, since a network also moves mass
+// within a component.
+func (e Evaluator) rakeFactors(s *blendSample, blending flat.Blending, power float64) {
+	logFactors := blending.LogFactors
 	const clusters, rounds, tiny = 20, 3, 1e-3 // Further rounds would fit the noise of the draws.
 	ofRows, ofDraws := e.assignClusters(clusters, s.x)
 	wanted := slices.Repeat([]float64{tiny}, clusters)
@@ -73,9 +76,9 @@ func (e Evaluator) rakeFactors(s *blendSample, logFactors []float32) {
 		wanted[j] += 1 / float64(len(ofRows))
 	}
 	for range rounds {
-		logWeights := slices.Clone(s.logBase)
+		logWeights := s.logWeights(blending.Beta)
 		for i, k := range s.components {
-			logWeights[i] += float64(logFactors[k])
+			logWeights[i] += float64(power * float64(logFactors[k]))
 		}
 		shares, found := importance.Normalise(logWeights).Shares, slices.Repeat([]float64{tiny}, clusters)
 		for i, j := range ofDraws {
@@ -88,7 +91,7 @@ func (e Evaluator) rakeFactors(s *blendSample, logFactors []float32) {
 		}
 		for k, mass := range masses {
 			if mass > 0 {
-				logFactors[k] += float32(changes[k] / mass)
+				logFactors[k] += float32(changes[k] / mass * min(maxFactorPower, 1/power))
 			}
 		}
 	}
