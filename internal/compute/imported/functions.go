@@ -69,8 +69,6 @@ func step(f func(x *Node) *Node) func(x *Node) *Node {
 	return func(x *Node) *Node { return StopGradient(f(x)) }
 }
 
-func above(x *Node) *Node { return GreaterThan(x, ZerosLike(x)) }
-
 func below(x *Node, limit float64) *Node { return LessThan(x, Scalar(x.Graph(), x.DType(), limit)) }
 
 // filled returns a constant with the shape of x.
