@@ -70,8 +70,8 @@ def draw_curves(curves: Curves, file: pathlib.Path) -> None:
             panel.axhline(float(np.median([nll for _, nll in points])), color="0.6", label=method)
         else:
             panel.plot(*zip(*points), "o", label=method)
-        panel.set(title=task, xlabel="processor seconds", xscale="log", ylabel="test NLL in nats")
-        panel.legend(frameon=False)
+        panel.set(title=task, xlabel="processor seconds", ylabel="test NLL in nats")
+        panel.legend(frameon=False, loc="upper center", bbox_to_anchor=(0.5, -0.2), ncols=3)
     figure.savefig(file, dpi=110)
 
 
