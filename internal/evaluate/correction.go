@@ -5,6 +5,9 @@ import (
 	"math"
 	"slices"
 
+	"gonum.org/v1/gonum/floats"
+	"gonum.org/v1/gonum/stat"
+
 	"github.com/kelvin-ebm/kelvin/internal/compute/stats"
 	"github.com/kelvin-ebm/kelvin/internal/energy/flat"
 	"github.com/kelvin-ebm/kelvin/internal/engine"
@@ -96,25 +99,30 @@ func (e Evaluator) countDrawsOfFactors(w model.Snapshot, fit weighing.Fit) int {
 }
 
 // predictEffectiveShare returns the ESS over the number of new draws, once the factors of these draws have given each component its share.
-// So each weight counts relative to the others of its component; with its own included, no weight could look heavy.
+// So each weight counts relative to the others of its component; with its own included, no weight could look heavy. Draws beyond a bound
+// do not count, since no lower β would make them fewer.
 func predictEffectiveShare(logWeights []float64, components []int) float64 {
 	weights, _ := importance.Relative(logWeights)
-	sums, counts := make([]float64, slices.Max(components)+1), make([]float64, slices.Max(components)+1)
+	inside := make([][]float64, slices.Max(components)+1)
 	for i, k := range components {
-		sums[k] += weights[i]
-		counts[k]++
-	}
-	var means []float64
-	for k, count := range counts {
-		if count > 0 {
-			means = append(means, sums[k]/count)
+		if !math.IsInf(logWeights[i], -1) {
+			inside[k] = append(inside[k], weights[i])
 		}
 	}
-	floor := stats.Median(means) * math.Exp(-maxDeficitOfCorrection)
-	var sum, ofSquares float64
-	for i, k := range components {
-		relative := weights[i] / max(floor, (sums[k]-weights[i])/(counts[k]-1))
-		sum, ofSquares = sum+relative, ofSquares+float64(relative*relative)
+	inside = slices.DeleteFunc(inside, func(own []float64) bool { return len(own) < 2 })
+	if len(inside) == 0 {
+		return 0
 	}
-	return sum * sum / ofSquares / float64(len(weights))
+	var means, logRatios []float64
+	for _, own := range inside {
+		means = append(means, stat.Mean(own, nil))
+	}
+	floor := stats.Median(means) * math.Exp(-maxDeficitOfCorrection)
+	for _, own := range inside {
+		sum := floats.Sum(own)
+		for _, weight := range own {
+			logRatios = append(logRatios, math.Log(weight/max(floor, (sum-weight)/float64(len(own)-1))))
+		}
+	}
+	return importance.Normalise(logRatios).ESS / float64(len(logRatios))
 }

@@ -21,6 +21,13 @@ func TestTheEffectiveShareIgnoresFactorsAndSeesOneHeavyWeight(t *testing.T) {
 	if got, want := predictEffectiveShare(logWeights, owners), math.Exp(-variance); math.Abs(got/want-1) > 0.12 { // four errors of a sum of squares
 		t.Errorf("a share of %g, want %g", got, want)
 	}
+	within := predictEffectiveShare(logWeights, owners)
+	for range 5 * len(owners) {
+		logWeights, owners = append(logWeights, math.Inf(-1)), append(owners, stream.IntN(components+1))
+	}
+	if got := predictEffectiveShare(logWeights, owners); got != within {
+		t.Errorf("with draws beyond a bound, a share of %g, want %g as without them", got, within)
+	}
 	// A factor from these very draws would leave this one only the hundredth of the mass that its component has.
 	logWeights[0] = 10
 	if got := predictEffectiveShare(logWeights, owners); got > 0.01 {
