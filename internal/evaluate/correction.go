@@ -63,10 +63,11 @@ func (e Evaluator) limitGradientsOfDraw() int {
 func (e Evaluator) fitCorrection(path *weighing.Path, w model.Snapshot, meanV float64) blendFitter {
 	// With a smaller share of effective draws, the errors of the factors and of 2,000 samples come near maxClusterTV.
 	const minShare, keptBeta = 0.25, 0.88
+	check := e.planCheck()
 	path.Use(w.Theta, rng.New(e.Config.Seed, rng.Evaluate, correctionStream, 1))
 	return func(ctx context.Context, maxBeta float64) (flat.Blending, *blendSample, error) {
 		for {
-			fit, err := path.FitBeta(ctx, meanV, weighing.Search{MaxBeta: maxBeta, Draws: 512, Moves: 2 * e.planCheck().Moves, MaxGradients: e.limitGradientsOfDraw()})
+			fit, err := path.FitBeta(ctx, meanV, weighing.Search{MaxBeta: maxBeta, Draws: 2 * check.Draws, Moves: 2 * check.Moves, MaxGradients: check.MaxGradients})
 			if err != nil {
 				return flat.Blending{}, nil, err
 			}
