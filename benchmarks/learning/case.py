@@ -111,7 +111,7 @@ class Case:
         rows, space = self.rows[:100], judge.FarSpace(self.rows)
 
         def correct(x: Tensor) -> Tensor:
-            return beta * (net(self.embed(x)).flatten() + 2 * (space.radius(x) - space.wall).relu().square())  # type: ignore[no-any-return]
+            return beta * (net(self.embed(x).float()).flatten() + 2 * (space.radius(x) - space.wall).relu().square())  # type: ignore[no-any-return]
 
         rebuilt = judge.evaluate(lambda x: correct(x) - (q.log_terms(x) + log_factors[:, None]).logsumexp((1, 2)), rows)
         if (rebuilt - judge.evaluate(lambda x: whole(self.embed(x)), rows)).abs().median() > 0.01:
