@@ -3,6 +3,7 @@ package model_test
 import (
 	"fmt"
 	"math"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -139,6 +140,25 @@ func TestCopiesMakeNoRules(t *testing.T) {
 	}
 	if set := m.Table().Rules(); set != nil && len(set.Rules) > 0 {
 		t.Errorf("rules %v among independent columns", set.Rules)
+	}
+}
+
+// On a grid of 600 × 600 values, one pair among 100 rows is just about what chance explains.
+func TestARarePairOfEqualRowsWithholdsNothing(t *testing.T) {
+	t.Parallel()
+	for seed := range uint64(20) {
+		dir, r, lines := t.TempDir(), rand.New(rand.NewPCG(seed, 0)), []string{"a,b\n"}
+		for range 100 {
+			lines = append(lines, fmt.Sprintf("%d,%d\n", r.IntN(600), r.IntN(600)))
+		}
+		write(t, filepath.Join(dir, "t.csv"), strings.Join(append(lines, lines[1+r.IntN(100)]), ""))
+		m, err := model.Build(modeltest.ParseOnFiles(t, dir, "{dataset: csv, path: t.csv, standardise: true}", "model: {kind: mlp, hidden: [4], base: gaussian}"), nil, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if notes := m.Leakage(); notes != nil {
+			t.Errorf("seed %d: %v, want no note under the defaults", seed, notes)
+		}
 	}
 }
 

@@ -38,9 +38,9 @@ func (m *Model) whyNotHeldOut() string {
 	case !m.ownRows && (copies == dependence.CopiesTogether || copies == dependence.CopiesApart):
 		return ""
 	}
-	// A program has split the rows, or a version that did not look for copies.
+	// A program has split the rows, or a version that did not look for copies, or data.copies: auto has found none.
 	found := dependence.FindLeak(m.recorded(m.Data, m.Data.Validation), m.recorded(m.Test, nil))
-	if found.Equal == 0 {
+	if found.Equal == 0 || !m.ownRows && m.isRepeatedByChance() {
 		return ""
 	}
 	count := fmt.Sprintf("%d of %d", found.Equal, m.Test.N())
@@ -51,6 +51,15 @@ func (m *Model) whyNotHeldOut() string {
 		return count + " test rows are training rows too: give test rows that the training lacks"
 	}
 	return count + " test rows are training rows too: train a new run with data.copies: together"
+}
+
+// isRepeatedByChance reports whether data.copies: auto takes the equal rows of the files for independent draws. A stored experiment does
+// not tell whether it was asked, and a test of only the held-out rows can disagree with it about a rare pair.
+func (m *Model) isRepeatedByChance() bool {
+	cfg := *m.Config
+	cfg.Data.Copies = dependence.CopiesAuto
+	data, _, err := Own{}.rows(&cfg, nil, false, true)
+	return err == nil && data.Split != nil && !data.Split.HasCopies
 }
 
 // recorded returns the rows of a set and of a second one, which may be nil, as their file has them, each followed by its context. Missing
