@@ -20,6 +20,7 @@ func TestConditionalGuide(t *testing.T) {
 			env = append(env, variable)
 		}
 	}
+	env = append(env, "HF_HUB_ETAG_TIMEOUT=300") // One of over 24 days, which stands for no limit, overflows in the client's poll.
 	s := newShell(t, dir, withPackage(t, dir, env))
 	const page = "howto/conditional.md"
 	code := pythonOf(t, page)
