@@ -37,7 +37,7 @@ def samples(program: pathlib.Path, args: argparse.Namespace, out: pathlib.Path) 
         run = out / f"{name}-{seed}"
         if not (run / "evaluation.json").exists():
             settings = [f"data.path={data.resolve()}", f"seed={seed}", *args.set, *(CONTROL if name == "control" else [])]
-            subprocess.run([program, "train", EXAMPLE, "--out", run, "--backend", "go", "-q", *flags(settings)], check=True, stdout=sys.stderr)
+            subprocess.run([program, "train", EXAMPLE, "--out", run, "-q", *flags(settings)], check=True, stdout=sys.stderr)
         figures = json.loads((run / "evaluation.json").read_text())
         ladder = json.loads((run / "tempering.json").read_text())["rounds"][-1]
         fd, tv = judge(np.load(run / "samples.npz")["x"])
