@@ -105,7 +105,7 @@ func TestAdviceNamesThePinnedPlugin(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		pinned := "jax[cuda13]==" + backend.PinnedVersion("cuda13")
+		pinned := "jax[cuda13]<=" + backend.PinnedVersion("cuda13")
 		if n := strings.Count(string(text), pinned); n == 0 || n != strings.Count(string(text), "jax[cuda13]") {
 			t.Errorf("%s names another version than %s", name, pinned)
 		}

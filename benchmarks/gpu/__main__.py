@@ -165,7 +165,7 @@ def find_plugin() -> str:
         for flavor in ("cuda13", "cuda12"):
             if (path := pathlib.Path(root, f"xla_{flavor}", "xla_cuda_plugin.so")).exists():
                 return str(path)
-    sys.exit(f"gpu-check: {sys.executable} has no plugin for CUDA: `pip install 'jax[cuda13]==0.11.2'`, or set PYTHON or KELVIN_XLA_PLUGIN")
+    sys.exit(f"gpu-check: {sys.executable} has no plugin for CUDA: `pip install -U 'jax[cuda13]<=0.11.2'`, or set PYTHON or KELVIN_XLA_PLUGIN")
 
 
 def list_gpus() -> list[list[str]]:

@@ -211,8 +211,8 @@ func TestBrokenCUDAIsFoundOnOpening(t *testing.T) {
 	cpu := m.with("CUDA_VISIBLE_DEVICES=").train(moons)
 	for fault, cure := range map[string]string{
 		"client No visible GPU devices.":                   "`nvidia-smi` must list one",
-		"compile No PTX compilation provider is available": "compiler is missing or damaged: `pip install 'jax[cuda13]==",
-		"compile ptxas too old":                            "`pip install 'jax[cuda12]==",
+		"compile No PTX compilation provider is available": "compiler is missing or damaged: `pip install -U 'jax[cuda13]<=",
+		"compile ptxas too old":                            "`pip install -U 'jax[cuda12]<=",
 		"convolution DNN library initialization failed":    "libraries are missing or of another version",
 	} {
 		_, cause, _ := strings.Cut(fault, " ")
