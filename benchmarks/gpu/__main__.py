@@ -25,8 +25,8 @@ MIN_CORES = 8  # for which the speed-ups are measured
 BYTES_OF_JOB = 6e9  # of a card, on average
 ON_CPU = {"CUDA_VISIBLE_DEVICES": ""}
 # XLA then chooses its kernels by measuring, as in JAX.
-NOT_DETERMINISTIC = {"XLA_FLAGS": "--xla_gpu_deterministic_ops=false --xla_gpu_enable_triton_gemm=true"}
-TRITON_SOFTMAX = {"XLA_FLAGS": "--xla_disable_hlo_passes=none"}  # in place of the pass that Kelvin turns off
+NOT_DETERMINISTIC = "--xla_gpu_deterministic_ops=false --xla_gpu_enable_triton_gemm=true"
+TRITON_SOFTMAX = "--xla_disable_hlo_passes=none"  # in place of the pass that Kelvin turns off
 STEPS = (("mlp", "float32"), ("cnn", "tf32"), ("jem", "tf32"), ("transformer", "tf32"), ("graph", "float32"), ("wide", "float32"), ("jem", "bf16"))
 ON_THREADS = ("narrow", "mlp", "cnn")
 
@@ -110,8 +110,9 @@ def list_steps(m: Machine) -> list[Job]:
 def list_flags(m: Machine) -> list[Job]:
     variants = (("not deterministic", NOT_DETERMINISTIC, STEPS[:4]), ("convolution graphs", trainings.CONVOLUTION_GRAPHS, STEPS[1:3]),
                 ("Triton's softmax", TRITON_SOFTMAX, STEPS[3:4]))  # fmt: skip
-    timed = [Job(f"step, {network}, {precision}, {text}", m.call_steps("kelvin", network, precision, "--backend", "xla:cuda"), 100, env)
-             for text, env, steps in variants for network, precision in steps]  # fmt: skip
+    timed = [Job(f"step, {network}, {precision}, {text}", m.call_steps("kelvin", network, precision, "--backend", "xla:cuda"), 100,
+                 trainings.add_flags(flags))
+             for text, flags, steps in variants for network, precision in steps]  # fmt: skip
     return [*timed, Job("a ladder that stays on the card, in JAX", [sys.executable, "-m", "benchmarks.gpu.resident"], 100)]
 
 

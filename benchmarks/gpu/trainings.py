@@ -25,7 +25,12 @@ DEFAULT_RUNS: dict[str, dict[str, Any]] = {
     "orders": {"data": {"path": str(EXAMPLES / "data/orders.csv"), "leave_out": ["odd"], "categories": ["*"]}},
 }
 SHORT = ("train.steps=20", "evaluate.figures=false", "evaluate.scans=2", "evaluate.measure=0", "evaluate.samples=64")
-CONVOLUTION_GRAPHS = {"XLA_FLAGS": "--xla_gpu_enable_command_buffer=+CONVOLUTION"}
+CONVOLUTION_GRAPHS = "--xla_gpu_enable_command_buffer=+CONVOLUTION"
+
+
+def add_flags(flags: str) -> dict[str, str]:
+    """Returns the variable XLA_FLAGS with further flags, so that a variant differs from the usual run in these alone."""
+    return {"XLA_FLAGS": f"{os.environ.get('XLA_FLAGS', '')} {flags}".strip()}
 
 
 @dataclasses.dataclass
@@ -42,7 +47,7 @@ def list_pairs(cards: list[str]) -> dict[str, tuple[Training, Training]]:
     return {
         "loaded": (Training(images, env=one), Training(images, env=one)),
         "processes": (Training(ladder, env=one), Training(ladder, ("--replicas", "3", "--spawn", "process"), one)),
-        "graphs": (Training(images, env=one), Training(images, env=one | CONVOLUTION_GRAPHS)),
+        "graphs": (Training(images, env=one), Training(images, env=one | add_flags(CONVOLUTION_GRAPHS))),
         "cards": (Training(images, env=one), Training(images, env=other)),
         "copies": (Training(ladder, env=one), Training(ladder, ("--replicas", "2"), both)),
     }
