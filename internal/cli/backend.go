@@ -180,8 +180,8 @@ func testInstalled(cmd *cobra.Command, done backend.Installed) error {
 }
 
 // cudaLibrariesHint explains how to get NVIDIA's libraries, together with a plugin that finds them.
-var cudaLibrariesHint = "the CUDA plugin needs NVIDIA's libraries (CUDA 13, cuDNN, NCCL): `pip install -U 'jax[cuda13]<=" + backend.PinnedVersion("cuda13") +
-	"'` brings them and a plugin that finds them, which is then used"
+var cudaLibrariesHint = "the CUDA plugin needs NVIDIA's libraries (CUDA 13, cuDNN, NCCL): " + backend.FormatJAXInstall("cuda13") +
+	" brings them and a plugin that finds them, which is then used"
 
 // cudaHint explains how to make XLA work on this machine's GPU.
 func cudaHint() string { return cmp.Or(backend.OldGPU(), cudaLibrariesHint) }
