@@ -3,6 +3,8 @@ import gc
 import importlib.util
 import json
 import os
+import random
+import secrets
 import stat
 import sys
 
@@ -31,6 +33,13 @@ BROKEN = hide_broken_libraries() if os.environ.get("KELVIN_TEST_NEWEST") else []
 def pytest_terminal_summary(terminalreporter):
     for line in BROKEN:
         terminalreporter.write_line(line)
+
+
+def pytest_runtest_setup(item):
+    """Fixes the random numbers of a test and its fixtures: the seeds that the package draws for calls without one, and PyTorch's."""
+    secrets.randbits = random.Random(f"{item.path.name}::{item.name}").getrandbits
+    if torch := sys.modules.get("torch"):
+        torch.manual_seed(secrets.randbits(63))
 
 
 @pytest.fixture(scope="session", autouse=True)

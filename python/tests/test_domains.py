@@ -45,9 +45,11 @@ def test_mixed_coordinates_have_their_density_in_every_answer(base):
     samples = np.asarray(run.sample(500), float)
     assert samples[:, :2].min() >= 0 and samples[:, 0].max() <= TURN
     if base == "flat":
-        np.testing.assert_allclose(run.load_into(FIRST), 2, rtol=0.08)  # four standard errors
+        learnt = np.asarray(run.load_into(FIRST))
+        np.testing.assert_allclose(learnt, 2, rtol=0.08)  # four standard errors
         angle, positive = run.fill([[np.nan, np.nan, 0.0]]).x[0, :2]
-        assert np.cos(angle) > 0.95 and positive == pytest.approx(0.5, abs=0.1)  # The mean of the numbers would be π.
+        assert np.cos(angle) > 0.95  # The mean of the numbers would be π.
+        assert positive == pytest.approx(1 / learnt[1], abs=0.1)
 
 
 def test_centred_rows_are_modelled_within_their_plane(capsys):
