@@ -143,7 +143,8 @@ def compare_fields(program: pathlib.Path, args: argparse.Namespace, out: pathlib
             x, rows = samples.reshape(-1, *data.shape[1:]).astype("f8"), data.astype("f8")
             ratios = (", ".join(f"{v:.2f}" for v in ratio) for ratio in (x.var((0, 2, 3)) / rows.var((0, 2, 3)), contrast(x) / contrast(rows)))
             voids = f"{100 * (x < 0.2).mean():.1f} %, data {100 * (rows < 0.2).mean():.1f} %" if name == "lognormal" else ""
-            print(f"| {name} | {seconds:.0f} | {' | '.join(ratios)} | {voids} | {metrics['fit']} |", flush=True)
+            fit = metrics.get("fit", "withheld")  # The tiles of terrain depend on their neighbours.
+            print(f"| {name} | {seconds:.0f} | {' | '.join(ratios)} | {voids} | {fit} |", flush=True)
 
 
 def main() -> None:
